@@ -198,7 +198,7 @@ impl Contracts {
         let described = self
             .description
             .as_deref()
-            .map(Description::update)
+            .map(|description| description.update(mode))
             .transpose()?;
         let mut updates = self.updates(&registered, &current)?;
         updates.extend(described.flatten());

@@ -317,7 +317,7 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `gap = wait` | A message is parked until the number before it has committed. Needs `number`. | gaps are allowed |
 /// | `first = 1` | The number with which a stream starts. Needs `gap`. | the first that arrives |
 ///
-/// The arguments are the event in its envelope, the unit of work, and any number of `State`s, which
+/// The arguments are the event, as `&OrderPaid` or with its metadata as `Envelope<OrderPaid>`, the unit of work, and any number of `State`s, which
 /// `App::state` sets. The database is a concrete type, or the only type parameter of the function; then
 /// the handler works on every enabled database. The error is any type that converts to
 /// `Box<dyn Error + Send + Sync>`. Implement `Classify` for it to distinguish permanent failures from
@@ -369,7 +369,7 @@ pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStr
 /// | `timeout = "10s"` | The timeout of a request, with the unit `ms`, `s`, `m`, `h` or `d`. After a crash, the call continues when twice this time has passed, and with `repeat` within 30 s. | 20 seconds |
 /// | `concurrency = 4` | Maximum number of requests at the same time in each instance, from 1 to 1,000. | 16 |
 /// | `rate_limit = "10/s"` | Maximum rate of the requests of all instances, from `1/d` to `10000/s`; also `300/5m`. The burst is two requests and those of half a second. | no limit |
-/// | `handler(key = "{event.order_id}")` | Generates an empty handler for a call whose answer is `()`, such as an e-mail. It takes the arguments of `#[idempotent_handler]`; the default `consumer` is the call's `name`. | you write a handler with `after` |
+/// | `handler`, `handler(key = "{event.order_id}")` | Generates an empty handler for a call whose answer is `()`, such as an e-mail. Alone, it makes one call for each message. It takes the arguments of `#[idempotent_handler]` except `sequence` and `expires_after`; the default `consumer` is the call's `name`. | you write a handler with `after` |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
 /// | `on_unknown` | effect |
@@ -379,7 +379,7 @@ pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStr
 /// | `repeat` | Calls again. The effect can happen twice. |
 /// | `operator` | Waits for an operator. |
 ///
-/// The arguments are a reference to the event, the `Call`, and any number of `State`s. The answer implements
+/// The arguments are a reference to the event, the `Call`, which is optional with `repeat`, and any number of `State`s. The answer implements
 /// `Serialize` and `Deserialize`. The attribute also defines a hidden type with the function's name, so no module
 /// next to the function can have that name.
 #[proc_macro_attribute]

@@ -2,11 +2,11 @@
 
 use proc_macro2::TokenStream;
 use quote::{quote, quote_spanned};
-use syn::Type;
 use syn::spanned::Spanned;
+use syn::{Ident, Type};
 
 use crate::diagnostics::Diagnostics;
-use crate::item::error_span;
+use crate::item::{error_span, unraw};
 use crate::runtime_path::RuntimePath;
 
 /// The item with its generated code, or, if it has errors, with the errors and stub implementations.
@@ -53,6 +53,21 @@ pub(crate) fn describe(
         let facts = facts(quote!(::core::concat!(::core::module_path!(), "::", #name)));
         register(runtime, quote!(#runtime::facts::#facts))
     })
+}
+
+/// Registers the fields with `skip` for the service description.
+pub(crate) fn describe_skipped(
+    owner: &Ident,
+    fields: &[(Ident, Type)],
+    runtime: &RuntimePath,
+) -> Option<TokenStream> {
+    let names = fields.iter().map(|(name, _)| unraw(name));
+    describe(
+        runtime,
+        &unraw(owner),
+        |path| quote!(SkippedFacts(#path, &[#(#names),*])),
+    )
+    .filter(|_| !fields.is_empty())
 }
 
 /// An expression of the type `Option`.

@@ -33,6 +33,7 @@ pub use serde;
 pub use serde as on_conflict_remove_your_derive_of;
 pub use sqlx;
 
+pub use crate::app::checks::conflicts::RaisedEvents;
 pub use crate::app::checks::unused::{DeclaredCall, DeclaredSaga};
 pub use crate::domain::{
     Aggregate, AggregateRoot, DecodeError, DomainEvent, Envelope, InvalidValue, KeyError,
@@ -87,8 +88,8 @@ pub use self::saga_checks::{
 };
 pub use self::sequence::*;
 pub use self::signature::{
-    BatchElement, CallOutput, CheckedType, EventArgument, HandlerOutput, StateArgument, StateValue,
-    UnitOfWorkArgument, has_stores_bound,
+    BareEvent, BatchElement, CallOutput, CheckedType, EventArgument, HandlerOutput, StateArgument,
+    StateValue, UnitOfWorkArgument, has_stores_bound,
 };
 pub use self::transaction_end::TransactionEnd;
 pub use crate::__handler_entries as handler_entries;

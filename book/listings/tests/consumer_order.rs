@@ -172,9 +172,9 @@ mod slow {
     async fn a_cancelled_booking_is_free(pool: PgPool) -> TestResult {
         TestApp::explore(async || {
             // Each run needs an empty database. This one belongs to the test.
-            let reset = "DROP SCHEMA public CASCADE; CREATE SCHEMA public";
+            let reset = "DROP SCHEMA IF EXISTS public, messaging CASCADE; CREATE SCHEMA public";
             sqlx::raw_sql(reset).execute(&pool).await?;
-            let app = start(pool.clone()).await?;
+            let app = start(pool.clone()).await?; // also creates your tables
             app.deliver(&envelope(booked("booking-1"))).await?;
             app.deliver(&envelope(cancelled("booking-1"))).await?;
             app.handle_all().await?;
@@ -189,7 +189,11 @@ mod slow {
         for sql in [TABLES, "INSERT INTO cards VALUES ('guest-1', 1)"] {
             sqlx::raw_sql(sql).execute(&pool).await?;
         }
-        let app = App::new(Outbox::new("payment", pool));
+        let app = App::new(
+            Outbox::builder("payment", pool)
+                .schema("messaging")
+                .build()?,
+        );
         Ok(TestApp::start(app.select_consumers(|name| name == "payment.bookings")).await?)
     }
 

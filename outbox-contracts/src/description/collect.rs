@@ -1,10 +1,12 @@
 //! Builds the description from the app and from what the attributes have registered.
 
+use std::any::TypeId;
 use std::collections::BTreeMap;
-use std::slice;
+use std::{iter, slice};
 
 use outbox_runtime::__private::facts::{
-    self, AggregateFacts, CallFacts, ColumnFacts, EventFacts, HandlerFacts, SagaFacts,
+    self, AggregateFacts, CallFacts, ColumnFacts, EventFacts, HandlerFacts, NumberFacts, SagaFacts,
+    SkippedFacts, StateFacts,
 };
 use outbox_runtime::__private::{
     AggregateRegistration, CallRegistration, EnumLabels, HandlerRegistration, OnUnknown, inventory,
@@ -12,7 +14,8 @@ use outbox_runtime::__private::{
 
 use super::Description;
 use super::file::{
-    Aggregate, Call, Event, Handler, Names, Saga, Schedule, Service, Tenants, Versions,
+    Aggregate, Call, Event, Format, Handler, Mapping, Names, Numbers, Saga, Schedule, Service,
+    Tenants, Versions,
 };
 use super::key::{Key, input};
 use super::shape::{Field, Fields, OBJECT, Shape, UNCHECKED, escaped};
@@ -20,11 +23,17 @@ use crate::error::ContractError;
 use crate::registered::is_in;
 
 impl Description {
-    pub(super) fn collect(&self) -> Result<Service, ContractError> {
+    pub(super) fn collect(&self, format: Format) -> Result<Service, ContractError> {
         self.check_linked()?;
         let app = &self.app;
         let enums = self.enums();
+        let numbered = BTreeMap::from_iter(
+            all::<NumberFacts>()
+                .filter(|one| self.has(one.path))
+                .map(numbers),
+        );
         let mut service = Service {
+            format,
             service: app.service.clone(),
             group: app.group.clone(),
             table_prefix: app.table_prefix.clone(),
@@ -37,12 +46,29 @@ impl Description {
             aggregates: self.aggregates(),
             labels: enums.keys().cloned().collect(),
             enums,
+            numbers: numbered.keys().cloned().collect(),
+            numbered,
+            skipped: all::<SkippedFacts>()
+                .filter(|one| self.has(one.0))
+                .flat_map(|one| names(one.1))
+                .collect(),
             ..Service::default()
         };
         self.add_handlers(&mut service);
         self.add_declarations(&mut service)?;
         service.events = self.events(&service);
         finish_handlers(&mut service);
+        if format == Format::First {
+            service.numbers.clear();
+            service
+                .aggregates
+                .values_mut()
+                .for_each(|one| one.mappings.clear());
+            service
+                .sagas
+                .values_mut()
+                .for_each(|one| one.older_states.clear());
+        }
         Ok(service)
     }
 
@@ -57,6 +83,7 @@ impl Description {
                 .map(|one| one.path)
                 .chain(all::<AggregateFacts>().map(|one| one.path))
                 .chain(all::<EnumLabels>().map(|one| (one.rust_type)()))
+                .chain(all::<NumberFacts>().map(|one| one.path))
                 .chain(HandlerRegistration::all().map(|one| one.function));
             !paths.any(|path| is_in(modules, path))
         };
@@ -105,8 +132,14 @@ impl Description {
                 id.add_example(Some((&1, &shape)));
                 Some(id)
             });
-            let mapped = AggregateRegistration::all().filter(|mapped| mapped.rust_type == one.path);
-            for column in mapped.flat_map(self.app.columns) {
+            let mapped =
+                || AggregateRegistration::all().filter(|mapped| mapped.rust_type == one.path);
+            for (table, arguments) in mapped().flat_map(facts::mappings) {
+                let set = arguments.into_iter().filter(|(_, value)| !value.is_empty());
+                let mapping = Mapping::from_iter(set.map(|(name, value)| (name.to_owned(), value)));
+                aggregate.mappings.entry(table).or_default().insert(mapping);
+            }
+            for column in mapped().flat_map(self.app.columns) {
                 let fields = column_fields(&column);
                 aggregate
                     .tables
@@ -127,7 +160,9 @@ impl Description {
         {
             // The handler of a saga's timeouts has the path of the saga.
             if let Some(facts) = all::<SagaFacts>().find(|saga| saga.path == one.function) {
-                service.sagas.insert(one.consumer.to_owned(), saga(facts));
+                service
+                    .sagas
+                    .insert(one.consumer.to_owned(), saga(facts, service.format));
             }
             let Some(handler) = handler(one) else {
                 continue;
@@ -184,11 +219,12 @@ impl Description {
                     .chain(service.handled())
                     .any(|name| name == one.name)
         });
-        let mut types = Vec::from_iter(
-            own.into_iter()
-                .chain(used)
-                .map(|one| (one, Shape::of(one.trace))),
-        );
+        let mut types = Vec::from_iter(own.into_iter().chain(used).map(|one| {
+            (
+                one,
+                Shape::declared(one.trace, one.defaults, service.format),
+            )
+        }));
         // The last type wins: the newest version, and the producer's type over a consumer's copy with fewer fields.
         types.sort_by_key(|(one, shape)| {
             (
@@ -222,6 +258,13 @@ fn all<T: inventory::Collect>() -> impl Iterator<Item = &'static T> {
 
 fn names(names: &[&str]) -> Names {
     names.iter().map(|&name| name.to_owned()).collect()
+}
+
+fn numbers(facts: &NumberFacts) -> (Numbers, String) {
+    let variants = facts.numbers.iter();
+    let numbers = variants.map(|&(name, number)| (name.to_owned(), number));
+    let name = facts.path.rsplit("::").next().unwrap_or_default();
+    (numbers.collect(), name.to_owned())
 }
 
 fn column_fields(column: &ColumnFacts) -> Fields {
@@ -286,8 +329,11 @@ fn call(call: &CallRegistration) -> Call {
     }
 }
 
-fn saga(facts: &SagaFacts) -> Saga {
+fn saga(facts: &SagaFacts, format: Format) -> Saga {
     let saga = &facts.registration;
+    let state_of = |id: fn() -> TypeId| all::<StateFacts>().find(|one| (one.state)() == id());
+    let mut states = iter::successors(state_of(facts.state), |one| state_of(one.upcast_from?))
+        .map(|one| Shape::declared(one.trace, one.defaults, format).fields);
     let handles = facts.steps.iter().map(|step| Handler {
         event: step.event.to_owned(),
         versions: Versions::new(step.versions),
@@ -301,7 +347,8 @@ fn saga(facts: &SagaFacts) -> Saga {
     });
     Saga {
         versions: Versions::new(saga.versions),
-        state: Shape::of(facts.state).fields,
+        state: states.next().unwrap_or_default(),
+        older_states: (1..saga.versions.1).rev().zip(states).collect(),
         ignores_after_end: saga.ignores_after_end,
         handles: handles.collect(),
         timeouts: saga

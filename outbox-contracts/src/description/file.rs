@@ -8,11 +8,26 @@ use serde::{Deserialize, Serialize};
 
 use super::key::Key;
 use super::shape::{Fields, Shape};
-use crate::files::Format;
 
 pub(super) const FILE_NAME: &str = "service.json";
 
 pub(super) type Names = BTreeSet<String>;
+
+/// The number of each variant of an enum.
+pub(super) type Numbers = BTreeMap<String, i128>;
+
+/// The arguments that select and order the rows of an aggregate, or of one field with `children`.
+pub(super) type Mapping = BTreeMap<String, String>;
+
+#[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum Format {
+    /// It lacks mappings, numbers, older states, and the defaults of a type without a sample.
+    #[serde(rename = "outbox-contracts/1")]
+    First,
+    #[default]
+    #[serde(rename = "outbox-contracts/2")]
+    Second,
+}
 
 #[derive(Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -32,6 +47,15 @@ pub(super) struct Service {
     /// The Rust names of those enums, for findings.
     #[serde(skip)]
     pub(super) enums: BTreeMap<Names, Names>,
+    /// Each enum with an integer in `stored_as`.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(super) numbers: BTreeSet<Numbers>,
+    /// The Rust names of those enums, for findings.
+    #[serde(skip)]
+    pub(super) numbered: BTreeMap<Numbers, String>,
+    /// The fields of aggregates and entities that have `skip`.
+    #[serde(skip)]
+    pub(super) skipped: Names,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) consumers: BTreeMap<String, Consumer>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -68,6 +92,9 @@ pub(super) struct Aggregate {
     /// The columns of each table, with their SQL types or the fields of their JSON.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) tables: BTreeMap<String, Fields>,
+    /// The mappings of each table.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) mappings: BTreeMap<String, BTreeSet<Mapping>>,
     #[serde(default, skip_serializing_if = "Names::is_empty")]
     pub(super) raises: Names,
 }
@@ -126,6 +153,9 @@ pub(super) struct Saga {
     pub(super) versions: Versions,
     #[serde(default, skip_serializing_if = "Fields::is_empty")]
     pub(super) state: Fields,
+    /// The versions in `upcast_from`.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) older_states: BTreeMap<u32, Fields>,
     #[serde(default, skip_serializing_if = "Not::not")]
     pub(super) ignores_after_end: bool,
     pub(super) handles: Vec<Handler>,

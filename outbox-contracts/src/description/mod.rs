@@ -10,13 +10,14 @@ mod map;
 mod rules;
 mod shape;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{Write, stderr};
 use std::path::PathBuf;
 
 use outbox_runtime::__private::facts::AppFacts;
 use outbox_runtime::prelude::{App, Backend, DomainEvent};
 
-use self::file::{Accepted, FILE_NAME, Service};
+use self::file::{Accepted, FILE_NAME, Format, Service};
 pub use self::map::ServiceMap;
 use crate::contracts::Mode;
 use crate::error::{ContractError, DangerousChange};
@@ -32,9 +33,10 @@ use crate::files::{self, Update};
 /// | each one below | it is removed, or renamed without `renamed_from` |
 /// | consumer | another key or `sequence`; a removed or moved handler; a version without a handler |
 /// | external call | an incompatible answer; a change to `on_unknown = repeat`; a call that is added to an existing handler, or has `start` |
-/// | saga, timeout | another correlation; a removed method; an incompatible state without `upcast_from` |
+/// | saga, timeout | another correlation; a removed method; a stored state that no version can decode |
 /// | event | another business key; incompatible fields; a removed version |
-/// | aggregate | another table, column, column type, id format or enum label; incompatible JSON in a column; an event that moves to another aggregate |
+/// | aggregate | another table, column, column type, id format, enum label or enum number; incompatible JSON in a column; an event that moves to another aggregate |
+/// | table | another id, `sequence`, `archive`, `read_only`, `parent`, `references`, `discriminator`, `position` or `order_by` |
 /// | schedule | nothing else |
 /// | consumer group | another schema or prefix of the outbox; tenants whose header or keys change |
 #[derive(Debug)]
@@ -104,14 +106,19 @@ impl Description {
     /// or lacks a harmless change. [`ContractError::File`] for an invalid file. [`ContractError::Setup`] if the test
     /// program contains no service, or an argument or a schedule is invalid.
     pub fn run(self, mode: Mode) -> Result<(), ContractError> {
-        mode.apply(Vec::from_iter(self.update()?))
+        mode.apply(Vec::from_iter(self.update(mode)?))
     }
 
-    pub(crate) fn update(&self) -> Result<Option<Update>, ContractError> {
-        let mut new = self.collect()?;
+    pub(crate) fn update(&self, mode: Mode) -> Result<Option<Update>, ContractError> {
+        let mut new = self.collect(Format::default())?;
+        note_unchecked_keys(&new);
         let path = self.folder.join(FILE_NAME);
         if let Some(old) = files::read::<Service>(&path)? {
             let accepted = self.accept_all(rules::compare(&old, &new))?;
+            // A file keeps its format until it is written again, so that an upgrade fails no test.
+            if old.format != new.format && matches!(mode, Mode::Check) {
+                new = self.collect(old.format)?;
+            }
             new.accepted = old.accepted.into_iter().chain(accepted).collect();
         }
         Update::of(path, &new)
@@ -138,6 +145,32 @@ impl Description {
             true => Ok(accepted),
             false => Err(ContractError::Dangerous(refused)),
         }
+    }
+}
+
+/// Unlike `eprintln!`, `cargo test` shows it for a test that passes.
+fn note_unchecked_keys(service: &Service) {
+    let of_sagas = service.sagas.values().flat_map(|one| &one.handles);
+    let handlers = service
+        .consumers
+        .values()
+        .flat_map(|one| &one.handles)
+        .chain(of_sagas);
+    let keys = handlers
+        .filter(|one| one.key.from.contains("event."))
+        .map(|one| (&one.event, &one.key));
+    let of_events = service
+        .events
+        .iter()
+        .filter_map(|(name, one)| Some((name, one.key.as_ref()?)));
+    let unchecked = keys
+        .chain(of_events)
+        .filter(|(_, key)| key.example.is_none());
+    for event in BTreeSet::from_iter(unchecked.map(|(event, _)| event)) {
+        let _ = writeln!(
+            stderr(),
+            "description: a field of `{event}` rejects all samples, so its keys are compared as templates, without their `Display`"
+        );
     }
 }
 

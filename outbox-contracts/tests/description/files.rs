@@ -31,6 +31,19 @@ async fn a_missing_or_outdated_file_fails() {
     }
 }
 
+/// Version 0.1.22 has written the file.
+#[tokio::test]
+async fn a_file_of_the_first_format_passes_until_it_is_written_again() {
+    let (release, file) = ("first_format", include_str!("first_format.json"));
+    let folder = tempdir().unwrap();
+    fs::write(folder.path().join("service.json"), file).unwrap();
+    shop(release, &folder).run(Mode::Check).unwrap();
+    assert!(!dangers(shop("base", &folder).run(Mode::Check)).is_empty());
+    shop(release, &folder).run(Mode::Write).unwrap();
+    assert_eq!(text(&folder), text(&written(release)));
+    assert_ne!(text(&folder), file);
+}
+
 #[tokio::test]
 async fn rust_names_and_order_are_not_in_the_file() {
     for (old, new) in [("base", "rust_names"), ("order", "order_pinned")] {
@@ -86,7 +99,7 @@ async fn line_ends_are_ignored_and_a_damaged_file_is_kept() {
         (format!("<<<<<<< HEAD\n{valid}"), "merge conflict"),
         (String::new(), "is invalid"),
         (valid.replace("consumers", "consumer"), "unknown field"),
-        (valid.replace("contracts/1", "contracts/2"), "upgrade"),
+        (valid.replace("contracts/2", "contracts/3"), "upgrade"),
     ] {
         fs::write(&path, &damaged).unwrap();
         assert_error(shop("base", &folder).run(Mode::Write), part);

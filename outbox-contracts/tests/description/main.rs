@@ -6,6 +6,7 @@
     unreachable_pub
 )]
 
+mod arguments;
 mod changes;
 mod files;
 mod map;

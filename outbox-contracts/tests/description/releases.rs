@@ -117,6 +117,48 @@ macro_rules! prefs {
     ($($fields:tt)*) => { data!(pub struct Prefs { $($fields)* }); row!(#[aggregate(json)] prefs: Prefs); };
 }
 
+/// An order with notes as children.
+macro_rules! notes {
+    ($($arguments:tt)*) => { row!(cents: i64, #[aggregate(children = "notes", column = "text" $($arguments)*)] notes: Vec<String>); };
+}
+
+/// An order whose two fields share a table.
+macro_rules! shared {
+    ($($field:ident = $kind:tt),*) => {
+        row!($(#[aggregate(children = "notes", column = "text", discriminator(kind = $kind))] $field: Vec<String>),*);
+    };
+}
+
+macro_rules! priority {
+    ($($variants:tt)*) => { #[value_object(stored_as = i16)] pub enum Priority { $($variants)* } };
+}
+
+/// A saga whose state has a nested type with this field, also in its older version.
+macro_rules! parts_v2 {
+    ($field:ident) => {
+        data!(pub struct Part { $field: String });
+        flow!((version = 2, upcast_from = Old) { parts: Vec<Part> } (consumer = "flow", correlate = id));
+        #[saga(id = i64)]
+        pub struct Old { parts: Vec<Part> }
+        impl From<Old> for Flow { fn from(old: Old) -> Self { Self { parts: old.parts } } }
+    };
+}
+
+/// It rejects each generated sample.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(try_from = "String")]
+pub struct Vin(String);
+
+impl TryFrom<String> for Vin {
+    type Error = &'static str;
+
+    fn try_from(text: String) -> Result<Self, Self::Error> {
+        (text.len() == 17)
+            .then_some(Self(text))
+            .ok_or("a VIN has 17 characters")
+    }
+}
+
 #[domain_event(version = 1, name = "sent")]
 pub struct Sent {
     pub id: i64,
@@ -236,7 +278,57 @@ releases! {
     labels { #[value_object] pub enum Status { Open, Paid } }
     labels_grown { #[value_object] pub enum Phase { Open, Sent, #[value_object(rename = "Paid")] Settled } }
     labels_case { #[value_object(rename_all = "snake_case")] pub enum Status { Open, Paid } }
+    labels_renamed { #[value_object] pub enum Status { Open, #[value_object(rename = "Done")] Paid } }
+    numbers { priority!(Low = 1, Urgent = 2); }
+    numbers_moved { priority!(Low = 1, Normal = 2, Urgent = 3); }
+    numbers_fewer { priority!(Low = 1); }
+    numbers_grown { priority!(Normal = 3, Low = 1, High = 2); }
+    order_archive { order!(Order(table = "orders", events(Sent), archive = "deleted_at") i64, cents: i64); }
+    order_case { order!(Order(table = "orders", events(Sent), rename_all = "UPPERCASE") i64, #[aggregate(column = "cents")] cents: i64); }
+    order_read_only { row!(#[aggregate(read_only)] cents: i64); }
+    order_skipped { row!(#[aggregate(skip)] cents: i64); }
+    order_cached { row!(cents: i64, #[aggregate(skip)] cache: i64); }
+    percent { data!(#[serde(try_from = "i64")] struct Cents(u8); ); paid!({ id: i64, cents: Cents });
+        impl TryFrom<i64> for Cents { type Error = &'static str; fn try_from(n: i64) -> Result<Self, Self::Error> { if (0..100).contains(&n) { Ok(Self(n as u8)) } else { Err("too large") } } }
+    }
+    order_computed { row!(cents: i64, #[aggregate(read_only)] tax: i64); }
+    order_json { row!(#[aggregate(json)] cents: String); }
+    order_key { #[aggregate(table = "orders", events(Sent))] pub struct Order { id: i64, #[aggregate(id)] cents: i64, root: AggregateRoot } }
+    order_version { #[aggregate(table = "orders", events(Sent))] pub struct Order { id: i64, cents: i64, #[aggregate(root, column = "lock")] root: AggregateRoot } }
+    order_generated { #[aggregate(table = "orders", events(Sent))] pub struct Order { #[aggregate(generated)] id: i64, cents: i64, root: AggregateRoot } }
+    order_sequence { #[aggregate(table = "orders", events(Sent))] pub struct Order { #[aggregate(sequence = "ids")] id: i64, cents: i64, root: AggregateRoot } }
+    price { #[value_object] pub struct Money { cents: i64 } row!(#[aggregate(embed)] price: Money); }
+    price_prefix { #[value_object] pub struct Money { cents: i64 } row!(#[aggregate(embed, prefix = "net_")] price: Money); }
+    notes { notes!(); }
+    notes_one { row!(cents: i64, #[aggregate(children = "notes", column = "text")] notes: Option<String>); }
+    notes_archive { notes!(, archive = "deleted_at"); }
+    notes_parent { notes!(, parent = "owner_id"); }
+    notes_references { notes!(, references = "cents"); }
+    notes_position { notes!(, position = "line"); }
+    notes_from_one { notes!(, position = "line", first_position = 1); }
+    notes_sorted { notes!(, order_by = "text"); }
+    shared { shared!(public = "public", private = "private"); }
+    shared_renamed { shared!(internal = "private", open = "public"); }
+    shared_value { shared!(public = "Public", private = "private"); }
+    shared_swapped { shared!(public = "private", private = "public"); }
+    shared_fewer { shared!(public = "public"); }
+    vin { paid!({ vin: Vin }); }
+    vin_default { paid!({ vin: Vin, #[serde(default, rename = "isTowed", alias = "towed")] is_towed: bool }); }
+    vin_required { paid!({ vin: Vin, is_towed: bool }); }
+    vin_nested { data!(struct Car { vin: Vin }); paid!({ car: Car }); }
+    vin_nested_default { data!(struct Car { vin: Vin, #[serde(default)] is_towed: bool }); paid!({ car: Car }); }
+    first_format {
+        paid!({ vin: Vin, #[serde(default)] is_towed: bool });
+        priority!(Low = 1, Urgent = 2);
+        notes!(, position = "line", archive = "deleted_at");
+        parts_v2!(number);
+    }
 
+    parts { data!(pub struct Part { number: String }); flow!(() { parts: Vec<Part> } (consumer = "flow", correlate = id)); }
+    parts_v2 { parts_v2!(number); }
+    parts_v2_shared { parts_v2!(sku); }
+    flow_vin { flow!(() { vin: Vin } (consumer = "flow", correlate = id)); }
+    flow_vin_default { flow!(() { vin: Vin, #[serde(default)] count: i64 } (consumer = "flow", correlate = id)); }
     flow { flow!(); }
     flow_name { flow!(() { count: i64 } (consumer = "process", correlate = id)); }
     flow_id { flow!(() { count: i64 } (consumer = "flow", correlate = entry)); }

@@ -5,7 +5,7 @@ use quote::{quote, quote_spanned};
 use syn::spanned::Spanned;
 
 use crate::item::{error_span, unraw};
-use crate::output::{describe, register};
+use crate::output::{describe, describe_skipped, register};
 use crate::runtime_path::RuntimePath;
 
 use super::model::Aggregate;
@@ -34,6 +34,10 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
     let registration = mapping.map(|_| registration(aggregate, runtime));
     let stored_copy = stored_copy(aggregate, runtime);
     let facts = facts(aggregate, runtime);
+    let skipped = mapping.and_then(|mapping| describe_skipped(ident, &mapping.skipped, runtime));
+    let names = event_names(aggregate, runtime);
+    let raised = (aggregate.events.len() > 1)
+        .then(|| register(runtime, quote!(#runtime::RaisedEvents(#type_name, #names))));
     let code = quote! {
         #[automatically_derived]
         impl #runtime::Aggregate for #ident {
@@ -41,6 +45,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
             const TYPE: &'static ::core::primitive::str = #type_name;
             const __REQUIRES_EVENT: ::core::primitive::bool = #requires_event;
 
+            #[allow(clippy::misnamed_getters)]
             fn id(&self) -> &Self::Id {
                 &self.#id
             }
@@ -62,6 +67,8 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
         #(#raises)*
         #persist
         #registration
+        #raised
+        #skipped
         #facts
     };
     // `raise` is outside of the constant, so that errors name it `Order::raise`.
@@ -117,23 +124,24 @@ fn registration(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStream {
     )
 }
 
+fn event_names(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStream {
+    let events = &aggregate.events;
+    quote!({
+        #[allow(unused_imports)]
+        use #runtime::NotAnEvent as _;
+        &[#(#runtime::DeclaredEvent::<#events>::NAME),*]
+    })
+}
+
 fn facts(aggregate: &Aggregate, runtime: &RuntimePath) -> Option<TokenStream> {
-    let Aggregate {
-        ident,
-        type_name,
-        events,
-        ..
-    } = aggregate;
+    let (ident, type_name) = (&aggregate.ident, &aggregate.type_name);
+    let events = event_names(aggregate, runtime);
     describe(runtime, &unraw(ident), |path| {
         quote! {
             AggregateFacts {
                 path: #path,
                 type_name: #type_name,
-                events: {
-                    #[allow(unused_imports)]
-                    use #runtime::NotAnEvent as _;
-                    &[#(#runtime::DeclaredEvent::<#events>::NAME),*]
-                },
+                events: #events,
                 id: || #runtime::facts::IdOf::<<#ident as #runtime::Aggregate>::Id>(::core::marker::PhantomData).__id(),
             }
         }

@@ -20,6 +20,11 @@ mod keyword {
 }
 
 impl Argument {
+    /// Whether the key has no value and no parentheses.
+    pub(crate) const fn stands_alone(&self) -> bool {
+        matches!(self.value, Value::None)
+    }
+
     /// A string literal.
     pub(crate) fn string(&self, diagnostics: &Diagnostics) -> Option<LitStr> {
         self.assigned(diagnostics, "a string")

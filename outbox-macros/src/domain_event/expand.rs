@@ -2,17 +2,17 @@
 
 use proc_macro2::{Ident, Span, TokenStream};
 use quote::{ToTokens, quote, quote_spanned};
-use syn::Type;
 use syn::spanned::Spanned;
+use syn::{Item, Type};
 
-use crate::item::{error_span, unraw};
+use crate::item::{error_span, serde_defaults, unraw};
 use crate::output::{describe, option, register};
 use crate::runtime_path::RuntimePath;
 use crate::template::{access, fill, member};
 
 use super::model::{Event, EventKey};
 
-pub(super) fn expand(event: &Event, runtime: &RuntimePath) -> TokenStream {
+pub(super) fn expand(event: &Event, item: &Item, runtime: &RuntimePath) -> TokenStream {
     let Event {
         ident,
         name,
@@ -33,7 +33,8 @@ pub(super) fn expand(event: &Event, runtime: &RuntimePath) -> TokenStream {
         .then(|| register(runtime, quote!(#runtime::EventDecoder::of::<#ident>())));
     let facts = describe(runtime, &unraw(ident), |path| {
         let key = option(event.key.as_ref().map(|key| key.literal.value()));
-        quote!(EventFacts::of::<#ident>(#path, #key, #is_unique))
+        let defaults = serde_defaults(item);
+        quote!(EventFacts::of::<#ident>(#path, #key, #is_unique, #defaults))
     });
     quote! {
         #[automatically_derived]

@@ -30,7 +30,7 @@ pub(crate) fn domain_event(arguments: TokenStream, tokens: TokenStream) -> Token
         quote!(#derives #item),
         model,
         diagnostics,
-        |event| expand::expand(event, &attribute.runtime),
+        |event| expand::expand(event, &item, &attribute.runtime),
         || fallback::domain_event(&item, &attribute.runtime),
     )
 }

@@ -30,6 +30,11 @@ pub(crate) fn entity(arguments: TokenStream, tokens: TokenStream) -> TokenStream
         diagnostics,
         |entity| {
             let mut code = expand::expand(entity, &rename_all, &runtime);
+            code.extend(output::describe_skipped(
+                &entity.ident,
+                &entity.skipped,
+                &runtime,
+            ));
             code.extend(warn_of_renames(&item, "entity", &runtime));
             code
         },

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use proc_macro2::TokenStream;
-use quote::ToTokens;
+use quote::{ToTokens, quote_spanned};
 use syn::{Expr, LitInt, LitStr};
 
 use crate::attribute::{Argument, Arguments, Syntax, hints};
@@ -89,7 +89,10 @@ impl CallAttribute {
                 .and_then(|argument| rate::read(argument, diagnostics)),
             handler: arguments
                 .get("handler")
-                .and_then(|argument| argument.list(diagnostics)),
+                .and_then(|argument| match argument.stands_alone() {
+                    true => Some(quote_spanned!(argument.key.span()=> key = "{message_id}")),
+                    false => argument.list(diagnostics),
+                }),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }
     }

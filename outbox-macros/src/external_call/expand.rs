@@ -101,7 +101,8 @@ fn request(
     let states = states
         .iter()
         .map(|state| state_argument(state, &quote!(__given), runtime));
-    let result = result(quote!(&__event, __call, #(#states),*));
+    let second = call.takes_call.then(|| quote!(__call,));
+    let result = result(quote!(&__event, #second #(#states),*));
     // rustc reports a future that is not `Send` on the function's name.
     let span = error_span(function);
     let runtime = runtime.at(span);

@@ -15,6 +15,8 @@ pub(super) struct ExternalCall {
     /// The microseconds between two requests.
     pub(super) spacing: Option<i64>,
     pub(super) event: Type,
+    /// Whether the second argument is the `Call`.
+    pub(super) takes_call: bool,
     /// The types inside `State<...>`, in the order of the arguments.
     pub(super) states: Vec<Type>,
     /// The first type inside `Result<...>`.

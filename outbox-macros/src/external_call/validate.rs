@@ -5,14 +5,14 @@ use syn::{FnArg, Item, ReturnType, Signature, Type};
 
 use crate::diagnostics::Diagnostics;
 use crate::item::function::{
-    check_qualifiers, inner_type, last_segment, referent, reject_impl_trait, state, text,
-    type_arguments, unit_of_work,
+    check_qualifiers, inner_type, is_unit_of_work, last_segment, referent, reject_impl_trait,
+    state, text, type_arguments,
 };
 use crate::item::{behind_alias, check_name, head, kind};
 use crate::runtime_path::RuntimePath;
 
 use super::attr::{CHOICES, CallAttribute};
-use super::model::ExternalCall;
+use super::model::{ExternalCall, OnUnknown};
 
 const WHAT: &str = "an external call";
 const EXAMPLE: &str =
@@ -49,7 +49,9 @@ pub(super) fn validate(
     {
         diagnostics.error(answer, format!("`handler(..)` would ignore this answer; return `()`, or write a handler with `after = {ident}` instead"));
     }
-    let (event, states) = arguments(signature, diagnostics)?;
+    // The other rules send or look up the call's key.
+    let needs_call = !matches!(attribute.on_unknown, None | Some(OnUnknown::Repeat));
+    let (event, takes_call, states) = arguments(signature, needs_call, diagnostics)?;
     Some(ExternalCall {
         visibility: function.vis.clone(),
         ident: ident.clone(),
@@ -59,17 +61,22 @@ pub(super) fn validate(
         concurrency: attribute.concurrency?,
         spacing: attribute.spacing,
         event,
+        takes_call,
         states,
         answer: answer?,
     })
 }
 
-/// The types of the event and the states.
-fn arguments(signature: &Signature, diagnostics: &Diagnostics) -> Option<(Type, Vec<Type>)> {
+/// The type of the event, whether the `Call` follows, and the types of the states.
+fn arguments(
+    signature: &Signature,
+    needs_call: bool,
+    diagnostics: &Diagnostics,
+) -> Option<(Type, bool, Vec<Type>)> {
     let mut types = Vec::new();
     for input in &signature.inputs {
         let message = match input {
-            FnArg::Typed(argument) if unit_of_work(&argument.ty).is_none() => {
+            FnArg::Typed(argument) if !is_unit_of_work(&argument.ty) => {
                 reject_impl_trait(&argument.ty, WHAT, diagnostics);
                 types.push(&*argument.ty);
                 continue;
@@ -91,14 +98,17 @@ fn arguments(signature: &Signature, diagnostics: &Diagnostics) -> Option<(Type, 
             format!("{WHAT} can't be generic; write concrete types"),
         );
     }
-    let [first, second, rest @ ..] = types.as_slice() else {
-        diagnostics.error(
-            &signature.ident,
-            format!("{WHAT} takes an event and a `Call`; write `{EXAMPLE}`"),
-        );
-        return None;
+    let has_call = types.iter().any(|ty| is_named(referent(ty), "Call"));
+    let (first, second, rest) = match types.as_slice() {
+        [first, rest @ ..] if !needs_call && !has_call => (first, None, rest),
+        [first, second, rest @ ..] => (first, Some(second), rest),
+        _ => {
+            let message = format!("{WHAT} takes an event and a `Call`; write `{EXAMPLE}`");
+            diagnostics.error(&signature.ident, message);
+            return None;
+        }
     };
-    if is_named(referent(first), "Call") && !is_named(referent(second), "Call") {
+    if has_call && second.is_some_and(|ty| !is_named(referent(ty), "Call")) {
         diagnostics.error(
             quote!(#first, #second),
             format!("wrong order of arguments; write `{EXAMPLE}`"),
@@ -115,14 +125,16 @@ fn arguments(signature: &Signature, diagnostics: &Diagnostics) -> Option<(Type, 
             format!("the first argument must be a reference to the event; write `event: &{name}`"),
         );
     }
-    if !is_shared(second) || !is_named(referent(second), "Call") {
+    if let Some(second) = second
+        && (!is_shared(second) || !is_named(referent(second), "Call"))
+    {
         diagnostics.error(
             second,
             "the second argument must be the call; write `call: &Call`",
         );
     }
     let states = rest.iter().filter_map(|ty| state(ty, diagnostics));
-    Some((event.clone(), states.collect()))
+    Some((event.clone(), second.is_some(), states.collect()))
 }
 
 /// The `T` in `Result<T, CallError>`.

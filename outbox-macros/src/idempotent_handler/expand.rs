@@ -151,7 +151,10 @@ fn call(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
         ),
         false => (
             quote_spanned!(event_span=> #at_event::open(__call.message, #decode)?),
-            quote_spanned!(error_span(ident.span())=> __event),
+            match signature.takes_reference {
+                true => quote_spanned!(error_span(ident.span())=> &__event.event),
+                false => quote_spanned!(error_span(ident.span())=> __event),
+            },
         ),
     };
     let states = signature.states.iter().map(|state| {

@@ -75,7 +75,7 @@ impl FailureEvent {
         let span = error_span(function.span());
         let runtime = runtime.at(span);
         quote_spanned! {span=>
-            &#runtime::FailureEntry { event: &#runtime::FailureFunction::<#event, _> { function: #function }, is_final: #is_final }
+            &#runtime::FailureEntry { event: &#runtime::FailureFunction::<#event, _>::new(#function), is_final: #is_final }
         }
     }
 }

@@ -45,6 +45,8 @@ pub(super) struct Handler {
 pub(super) struct Signature {
     /// The type inside `Envelope<...>`.
     pub(super) event: Type,
+    /// Whether the first argument is a reference to the event, without its envelope.
+    pub(super) takes_reference: bool,
     /// Whether the first argument is a slice of envelopes.
     pub(super) takes_batch: bool,
     pub(super) database: Database,

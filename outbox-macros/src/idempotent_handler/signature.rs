@@ -85,6 +85,9 @@ pub(super) fn read(
     });
     Some(Signature {
         event: event?,
+        takes_reference: arguments
+            .first()
+            .is_some_and(|first| bare_event(first).is_some()),
         takes_batch,
         database: database?,
         answer,
@@ -199,6 +202,7 @@ fn split(
     let has_elsewhere =
         |is_kind, expected| position(is_kind).is_some_and(|found| found != expected);
     if has_elsewhere(envelope, 0)
+        || function::is_unit_of_work(first) && !function::is_unit_of_work(second)
         || has_elsewhere(unit_of_work, 1) && unit_of_work(second).is_none()
     {
         diagnostics.error(
@@ -217,7 +221,17 @@ fn split(
     Some((event, database, states))
 }
 
+/// The `E` in `&E`.
+fn bare_event(ty: &Type) -> Option<&Type> {
+    let is_shared = matches!(ty, Type::Reference(to) if to.mutability.is_none());
+    let last = last_segment(referent(ty))?;
+    (is_shared && last.ident != "Envelope").then(|| referent(ty))
+}
+
 fn event(ty: &Type, bound: &str, runtime: &RuntimePath, diagnostics: &Diagnostics) -> Option<Type> {
+    if let Some(event) = bare_event(ty) {
+        return Some(behind_alias(event, "BareEvent", runtime));
+    }
     if last_segment(ty).is_some_and(|last| last.ident != "Envelope" || last.arguments.is_none()) {
         let alias = Type::Verbatim(with_static_lifetimes(ty));
         return Some(behind_alias(&alias, bound, runtime));
@@ -234,11 +248,9 @@ fn event(ty: &Type, bound: &str, runtime: &RuntimePath, diagnostics: &Diagnostic
                 event @ Type::Path(_) if envelope(event).is_none() => text(event),
                 _ => "OrderPaid".to_owned(),
             };
-            let mut message =
-                format!("the first argument must be the event; write `event: Envelope<{name}>`");
-            if last_segment(referent(ty)).is_some_and(|last| last.ident != "Envelope") {
-                message.push_str(", or for a batch `&[Envelope<..>]` without an alias");
-            }
+            let message = format!(
+                "the first argument must be the event; write `event: Envelope<{name}>` or `event: &{name}`"
+            );
             diagnostics.error(ty, message);
             None
         }

@@ -12,6 +12,8 @@ use crate::runtime_path::RuntimePath;
 use super::type_shape::{Shape, is_basic};
 use super::{Column, ColumnKind, Role, error_span, unraw};
 
+const INSIDE: &str = "it lacks the type inside of this value object; write `i16`, `i32` or `i64` in its `stored_as`, or change the newtype";
+
 /// The checks of a struct's columns.
 pub(crate) struct FieldChecks {
     /// The aliases, and the function that [`refuse`](Self::refuse) calls.
@@ -86,7 +88,7 @@ impl Column {
     }
 
     /// The error on `database` if only others store the field.
-    fn problem_on(&self, database: &str, attribute: &str) -> String {
+    fn problem_on(&self, database: &str, attribute: &str) -> TokenStream {
         let json = format!("write `#[{attribute}(json)]` on it");
         let remedy = match (Shape::of(&self.ty), database) {
             (Shape::Known("INTEGER"), _) => {
@@ -101,7 +103,14 @@ impl Column {
                 format!("use a type that sqlx supports there, such as `i64` or `String`, or {json}")
             }
         };
-        format!("this field can't be stored on {database}: {remedy}")
+        let error = |remedy| format!("this field can't be stored on {database}: {remedy}");
+        let (error, inside) = (error(&*remedy), error(INSIDE));
+        match Shape::of(&self.ty) {
+            Shape::Other(ty) => {
+                quote!(if <__Probe<#ty>>::IS_ONE_COLUMN { #inside } else { #error })
+            }
+            _ => quote!(#error),
+        }
     }
 
     fn declare_alias(&self, owner: &Ident, runtime: &RuntimePath) -> TokenStream {
@@ -148,6 +157,7 @@ impl Column {
                 inner,
                 &[
                     ("IS_AGGREGATE", "AGGREGATE"),
+                    ("IS_ONE_COLUMN", "ONE_COLUMN"),
                     ("IS_VALUE_OBJECT", "VALUE_OBJECT"),
                     ("IS_CHILD", "CHILDREN"),
                 ],

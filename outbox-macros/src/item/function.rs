@@ -56,6 +56,12 @@ pub(crate) fn unit_of_work(ty: &Type) -> Option<&PathSegment> {
     last_segment(referent(ty)).filter(|last| last.ident == "UnitOfWork")
 }
 
+/// Also an alias such as `&mut Uow<'_>`. No event and no state has this form.
+pub(crate) fn is_unit_of_work(ty: &Type) -> bool {
+    let is_mutable = matches!(ty, Type::Reference(to) if to.mutability.is_some());
+    unit_of_work(ty).is_some() || is_mutable && text(referent(ty)).contains('\'')
+}
+
 pub(crate) fn last_segment(ty: &Type) -> Option<&PathSegment> {
     match ty {
         Type::Path(path) => path.path.segments.last(),

@@ -8,7 +8,8 @@ use syn::{Attribute, Fields, Ident, Item, ItemStruct, Type, parse_quote};
 use crate::diagnostics::Diagnostics;
 use crate::item::function::text;
 use crate::item::{
-    SerdeDerives, check_upcast, error_span, head, kind, lists, reject_generics, unraw,
+    SerdeDerives, check_upcast, error_span, head, kind, lists, reject_generics, serde_defaults,
+    unraw,
 };
 use crate::output;
 use crate::runtime_path::RuntimePath;
@@ -30,7 +31,7 @@ pub(super) fn state(arguments: TokenStream, mut item: Item) -> TokenStream {
         quote!(#serde #item),
         ident,
         diagnostics,
-        |ident| expand(ident, &attribute),
+        |ident| expand(ident, &item, &attribute),
         || stubs(&item, error, runtime),
     )
 }
@@ -139,7 +140,7 @@ fn empty_object(ident: &Ident, derives: &SerdeDerives, runtime: &RuntimePath) ->
     }
 }
 
-fn expand(ident: &Ident, attribute: &StateAttribute) -> TokenStream {
+fn expand(ident: &Ident, item: &Item, attribute: &StateAttribute) -> TokenStream {
     let StateAttribute {
         id,
         version,
@@ -160,7 +161,7 @@ fn expand(ident: &Ident, attribute: &StateAttribute) -> TokenStream {
             impl #runtime::SagaRaises<#event> for #ident {}
         }
     });
-    let declaration = declaration(ident, old, runtime);
+    let declaration = declaration(ident, item, old, runtime);
     quote! {
         #[automatically_derived]
         impl #runtime::SagaState for #ident {
@@ -180,13 +181,27 @@ fn expand(ident: &Ident, attribute: &StateAttribute) -> TokenStream {
 }
 
 /// Registers the state, so that the app can report a missing `#[saga]` on its `impl`.
-fn declaration(ident: &Ident, old: Option<&Type>, runtime: &RuntimePath) -> TokenStream {
+fn declaration(
+    ident: &Ident,
+    item: &Item,
+    old: Option<&Type>,
+    runtime: &RuntimePath,
+) -> TokenStream {
     let rust_name = unraw(ident);
     let upcast_from = match old {
         Some(old) => quote!(::core::option::Option::Some(::core::any::TypeId::of::<#old>)),
         None => quote!(::core::option::Option::None),
     };
-    output::register(
+    let facts = output::describe(runtime, &rust_name, |_| {
+        let defaults = serde_defaults(item);
+        quote!(StateFacts {
+            state: ::core::any::TypeId::of::<#ident>,
+            upcast_from: #upcast_from,
+            trace: #runtime::facts::trace::<#ident>,
+            defaults: #defaults,
+        })
+    });
+    let declared = output::register(
         runtime,
         quote! {
             #runtime::DeclaredSaga {
@@ -202,7 +217,8 @@ fn declaration(ident: &Ident, old: Option<&Type>, runtime: &RuntimePath) -> Toke
                 line: ::core::line!(),
             }
         },
-    )
+    );
+    quote!(#declared #facts)
 }
 
 fn upcast(old: &Type, runtime: &RuntimePath) -> TokenStream {

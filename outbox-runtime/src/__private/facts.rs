@@ -4,6 +4,8 @@
     reason = "the fields have the names of the attributes' arguments"
 )]
 
+use std::any::TypeId;
+use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::marker::PhantomData;
 use std::ops::Deref;
@@ -16,7 +18,7 @@ use crate::domain::{DomainEvent, Message};
 use crate::handler::HandlerRegistration;
 use crate::saga::definition::{Method, On, Saga, SagaRegistration};
 pub use crate::store::trace::{Expected, LAST, Stop, Trace, trace};
-use crate::store::{AggregateRegistration, Backend, ColumnTypes};
+use crate::store::{AggregateRegistration, Backend, ColumnTypes, Table};
 
 /// Computes a key or an id from a version and a payload.
 pub type KeyOf = fn(u32, &str) -> Option<String>;
@@ -28,13 +30,18 @@ pub struct EventFacts {
     pub key: Option<(&'static str, KeyOf)>,
     pub is_unique_across_tenants: bool,
     pub trace: Trace,
+    pub defaults: Defaults,
 }
+
+/// The paths of the fields with `#[serde(default)]`, and of all aliases, before `rename_all`.
+pub type Defaults = &'static [&'static str];
 
 impl EventFacts {
     pub const fn of<E: DomainEvent>(
         path: &'static str,
         key: Option<&'static str>,
         is_unique_across_tenants: bool,
+        defaults: Defaults,
     ) -> Self {
         let key_of: KeyOf =
             |version, payload| E::decode(version, payload).ok()?.business_key().ok()?;
@@ -48,6 +55,7 @@ impl EventFacts {
             },
             is_unique_across_tenants,
             trace: trace::<E>,
+            defaults,
         }
     }
 }
@@ -75,10 +83,27 @@ pub struct CallFacts {
     pub answer: Trace,
 }
 
+/// An enum with an integer in `stored_as`.
+pub struct NumberFacts {
+    pub path: &'static str,
+    pub numbers: &'static [(&'static str, i128)],
+}
+
+/// The path of an aggregate or an entity, and its fields with `skip`.
+pub struct SkippedFacts(pub &'static str, pub &'static [&'static str]);
+
+/// One version of a saga's state.
+pub struct StateFacts {
+    pub state: fn() -> TypeId,
+    pub upcast_from: Option<fn() -> TypeId>,
+    pub trace: Trace,
+    pub defaults: Defaults,
+}
+
 pub struct SagaFacts {
     pub path: &'static str,
     pub registration: SagaRegistration,
-    pub state: Trace,
+    pub state: fn() -> TypeId,
     pub steps: &'static [StepFacts],
 }
 
@@ -87,7 +112,7 @@ impl SagaFacts {
         Self {
             path,
             registration: S::REGISTRATION,
-            state: trace::<S>,
+            state: TypeId::of::<S>,
             steps,
         }
     }
@@ -122,6 +147,9 @@ inventory::collect!(EventFacts);
 inventory::collect!(AggregateFacts);
 inventory::collect!(HandlerFacts);
 inventory::collect!(CallFacts);
+inventory::collect!(NumberFacts);
+inventory::collect!(SkippedFacts);
+inventory::collect!(StateFacts);
 inventory::collect!(SagaFacts);
 
 /// Describes an id that may lack `Deserialize`. Without it, the call of `__id` goes through `Deref`.
@@ -183,6 +211,59 @@ pub(crate) fn columns<DB: Backend>(aggregate: &AggregateRegistration) -> Vec<Col
             || table.columns.optional.iter().any(|one| one == name),
         json: found.and_then(|found| found.json),
     }))
+}
+
+/// The table of an aggregate and of each field with `children`, with the values of its arguments. A missing one is empty.
+pub fn mappings(aggregate: &AggregateRegistration) -> Vec<(String, Vec<(&'static str, String)>)> {
+    let text = |value: Option<&str>| value.unwrap_or_default().to_owned();
+    let entry = |table: &Table, archive, mut arguments: Vec<_>| {
+        arguments.extend([
+            ("id", table.columns.ids.join(", ")),
+            (
+                "sequence",
+                text(table.id_source.map(|source| match source {
+                    super::IdSource::Sequence(name) => name,
+                    super::IdSource::Generated => "generated",
+                })),
+            ),
+            ("read_only", table.columns.read_only.join(", ")),
+            ("archive", text(archive)),
+        ]);
+        (table.to_string(), arguments)
+    };
+    let mapping = (aggregate.table)();
+    let children = mapping.children.iter().map(|child| {
+        let values = child
+            .discriminators
+            .iter()
+            .map(|one| format!("{} = {}", one.column, one.value));
+        let arguments = vec![
+            // Only its name shows that two fields have exchanged their values.
+            (
+                "field",
+                text(Some(child.field).filter(|_| !child.discriminators.is_empty())),
+            ),
+            ("children", format!("{:?}", child.collection).to_lowercase()),
+            ("parent", child.foreign_key().join(", ")),
+            ("references", child.references.join(", ")),
+            (
+                "discriminator",
+                Vec::from_iter(BTreeSet::from_iter(values)).join(", "),
+            ),
+            ("position", text(child.position_column())),
+            (
+                "first_position",
+                child
+                    .position
+                    .map(|(_, first)| first.to_string())
+                    .unwrap_or_default(),
+            ),
+            ("order_by", text(child.order_by)),
+        ];
+        entry(&child.table, child.archive, arguments)
+    });
+    let root = entry(&mapping.root, mapping.archive.as_deref(), Vec::new());
+    [root].into_iter().chain(children).collect()
 }
 
 /// Fills the template of [`HandlerFacts::sequence`].

@@ -26,6 +26,7 @@ pub trait ProbeDefaults {
     const IS_OPTION: bool = false;
     const IS_AGGREGATE: bool = false;
     const IS_VALUE_OBJECT: bool = false;
+    const IS_ONE_COLUMN: bool = false;
     const IS_CHILD: bool = false;
     /// Without a database, each type passes.
     const ON_SQLITE: bool = !cfg!(any(
@@ -63,6 +64,8 @@ impl<T: Aggregate> Probe<T> {
 impl<T: ValueObject> Probe<T> {
     /// The type is a value object.
     pub const IS_VALUE_OBJECT: bool = true;
+    /// It is a newtype, or an enum without data.
+    pub const IS_ONE_COLUMN: bool = T::__HAS_OWN_COLUMN && T::COLUMNS.is_empty();
 }
 
 impl<T: Child> Probe<T> {
@@ -277,6 +280,7 @@ macro_rules! remedy {
     (CHILDREN, "value_object") => { "a value object can't have children; write `#[value_object(json)]` on it, or `#[value_object(children)]` on a struct that only wraps the list" };
     (CHILDREN, $attribute:tt) => { concat!("children have their own table; write `#[", $attribute, "(children = \"table\")]` on a `Vec` or an `Option` of them") };
     (VALUE_OBJECT, $attribute:tt) => { concat!("a value object has its own columns; write `#[", $attribute, "(embed)]` on it") };
+    (ONE_COLUMN, $attribute:tt) => { "no column has the type inside of this value object; write `i16`, `i32` or `i64` in its `stored_as`, or change the newtype" };
     (AGGREGATE, $attribute:tt) => { "an aggregate is stored separately; store its id instead" };
     (ROOT, $attribute:tt) => { "only an aggregate has a root, and only one; remove this field" };
     (ID, $attribute:tt) => { concat!("declare the id with `typed_id!` around an `i64`, a `String` or a `Uuid`; for several columns, write `#[value_object(id)]` on a struct and `#[", $attribute, "(embed)]` here") };
@@ -298,6 +302,7 @@ problems! {
     ID = 12;
     OTHER = 13;
     ROOT = 14;
+    ONE_COLUMN = 15;
 }
 
 /// Its use is the warning about `#[sqlx(rename)]` on a stored field.

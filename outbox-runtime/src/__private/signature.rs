@@ -1,6 +1,6 @@
 //! Checks of the types in a signature. A macro sees only their names, which can be aliases.
 
-use crate::domain::{Aggregate, Envelope};
+use crate::domain::{Aggregate, DomainEvent, Envelope};
 use crate::handler::{CallError, HandlerError, State, States};
 use crate::store::{Backend, Stores};
 use crate::unit_of_work::UnitOfWork;
@@ -20,57 +20,62 @@ impl<T, const CHECK: u32> Identity<CHECK> for T {
     type Type = T;
 }
 
-/// The first argument of a handler.
-#[diagnostic::on_unimplemented(
-    message = "the first argument must be the event; write `event: Envelope<{Self}>`",
-    label = "not an `Envelope`",
-    note = "for a batch, write `&[Envelope<..>]` without an alias"
-)]
-pub trait EventArgument {
-    /// For [`CheckedType`].
-    const CHECK: u32 = 0;
-    /// The event.
-    type Inner;
+/// Declares a trait that only one form of type has, and that names a type inside of it.
+macro_rules! forms {
+    ($($(#[$attribute:meta])* $name:ident[$($generics:tt)*]: $form:ty => $inner:ty;)*) => {$(
+        $(#[$attribute])*
+        pub trait $name {
+            /// For [`CheckedType`].
+            const CHECK: u32 = 0;
+            /// The event, the database or the answer.
+            type Inner;
+        }
+
+        #[diagnostic::do_not_recommend]
+        impl<$($generics)*> $name for $form {
+            type Inner = $inner;
+        }
+    )*};
 }
 
-#[diagnostic::do_not_recommend]
-impl<E> EventArgument for Envelope<E> {
-    type Inner = E;
-}
+forms! {
+    /// The first argument of a handler.
+    #[diagnostic::on_unimplemented(
+        message = "the first argument must be the event; write `event: Envelope<{Self}>` or `event: &{Self}`",
+        label = "not an `Envelope`",
+        note = "for a batch, write `&[Envelope<..>]` without an alias"
+    )]
+    EventArgument[E]: Envelope<E> => E;
 
-/// The element of a slice in the first argument of a handler.
-#[diagnostic::on_unimplemented(
-    message = "a batch must be a slice of envelopes; write `events: &[Envelope<{Self}>]`",
-    label = "not an `Envelope`"
-)]
-pub trait BatchElement {
-    /// For [`CheckedType`].
-    const CHECK: u32 = 0;
-    /// The event.
-    type Inner;
-}
+    /// The type behind a reference in the first argument of a handler.
+    #[diagnostic::on_unimplemented(
+        message = "`{Self}` is not a domain event; add `#[domain_event(version = 1)]` to the type",
+        note = "for a batch, write `&[Envelope<..>]` without an alias"
+    )]
+    BareEvent[E: DomainEvent]: E => E;
 
-#[diagnostic::do_not_recommend]
-impl<E> BatchElement for Envelope<E> {
-    type Inner = E;
-}
+    /// The element of a slice in the first argument of a handler.
+    #[diagnostic::on_unimplemented(
+        message = "a batch must be a slice of envelopes; write `events: &[Envelope<{Self}>]`",
+        label = "not an `Envelope`"
+    )]
+    BatchElement[E]: Envelope<E> => E;
 
-/// The second argument of a handler.
-#[diagnostic::on_unimplemented(
-    message = "the second argument must be the unit of work; write `uow: &mut UnitOfWork<'_, DB>` with your database",
-    label = "not a `&mut UnitOfWork`",
-    note = "`uow.connection()` returns the connection for your own SQL"
-)]
-pub trait UnitOfWorkArgument {
-    /// For [`CheckedType`].
-    const CHECK: u32 = 0;
-    /// The database.
-    type Inner;
-}
+    /// The second argument of a handler.
+    #[diagnostic::on_unimplemented(
+        message = "the second argument must be the unit of work; write `uow: &mut UnitOfWork<'_, DB>` with your database",
+        label = "not a `&mut UnitOfWork`",
+        note = "`uow.connection()` returns the connection for your own SQL"
+    )]
+    UnitOfWorkArgument[DB: Backend]: &mut UnitOfWork<'_, DB> => DB;
 
-#[diagnostic::do_not_recommend]
-impl<DB: Backend> UnitOfWorkArgument for &mut UnitOfWork<'_, DB> {
-    type Inner = DB;
+    /// The return type of an external call.
+    #[diagnostic::on_unimplemented(
+        message = "an external call must return `Result<T, CallError>`, where `T` is its answer",
+        label = "invalid return type",
+        note = "convert other errors with `CallError::not_sent` or `CallError::unknown`"
+    )]
+    CallOutput[T]: Result<T, CallError> => T;
 }
 
 /// The value of a state.
@@ -127,24 +132,6 @@ impl<E> HandlerOutput<E> for Result<(), E> {
     fn into_result(self) -> Self {
         self
     }
-}
-
-/// The return type of an external call.
-#[diagnostic::on_unimplemented(
-    message = "an external call must return `Result<T, CallError>`, where `T` is its answer",
-    label = "invalid return type",
-    note = "convert other errors with `CallError::not_sent` or `CallError::unknown`"
-)]
-pub trait CallOutput {
-    /// For [`CheckedType`].
-    const CHECK: u32 = 0;
-    /// The answer.
-    type Inner;
-}
-
-#[diagnostic::do_not_recommend]
-impl<T> CallOutput for Result<T, CallError> {
-    type Inner = T;
 }
 
 /// Implemented for all types if `DB` stores the aggregate `A`.

@@ -122,6 +122,14 @@ impl<DB: Backend> App<DB> {
         Self { outbox, setup }
     }
 
+    /// Delivers events through the outbox itself, without another server. It is short for
+    /// `.broker(DatabaseBroker::new(&outbox))`, which has the [options](crate::broker::DatabaseBroker).
+    #[must_use]
+    pub fn database_broker(self) -> Self {
+        let broker = crate::broker::DatabaseBroker::new(&self.outbox);
+        self.broker(broker)
+    }
+
     /// Sets the broker for the relay and the consumers.
     #[must_use]
     pub fn broker(mut self, broker: impl Broker + 'static) -> Self {

@@ -45,8 +45,10 @@ pub(crate) struct Plan {
     pub(crate) delayed: Option<ConsumerName>,
     /// Whether that consumer parks its messages as during a pause.
     pub(crate) is_held: bool,
-    /// The consumers that have run while it was held.
-    pub(crate) overtaking: BTreeSet<&'static str>,
+    /// The consumers that have run while it was held, with their messages.
+    pub(crate) overtaking: BTreeMap<&'static str, BTreeSet<Uuid>>,
+    /// The messages that it has handled after those.
+    pub(crate) overtaken: BTreeSet<Uuid>,
     /// The consumers that have run since the kit last took them.
     pub(crate) active: BTreeSet<ConsumerName>,
     /// The messages that have reached each step.
@@ -142,7 +144,10 @@ impl Attempt {
         let mut plan = lock(&self.plan);
         plan.active.insert(code.consumer);
         if plan.is_held {
-            plan.overtaking.insert(code.consumer.shown);
+            let messages = plan.overtaking.entry(code.consumer.shown).or_default();
+            messages.insert(self.message);
+        } else if plan.delayed == Some(code.consumer) && !plan.overtaking.is_empty() {
+            plan.overtaken.insert(self.message);
         }
         let messages = plan.reached.entry((code, step)).or_default();
         messages.insert(self.message);

@@ -31,7 +31,7 @@
 //! | `source.rs` | answers all questions that depend on the kind of broker |
 //!
 //! To follow a message, read `pipeline/dispatch.rs` and `attempt/steps.rs`. To find out why one waits, read
-//! `admission/decision.rs`. Only `typed.rs` knows the type of the database.
+//! `admission/decision.rs`. Only `typed.rs` and the public entry points know the type of the database.
 //!
 //! Futures are boxed if they are rarely needed or passed to another async function. Otherwise, each level would
 //! contain and copy them for each message.

@@ -120,16 +120,16 @@ impl ConsumerOptions {
     }
 
     /// Maximum number of messages that are handled in one transaction. Default: 100 for a handler that is `grouped` or
-    /// takes a slice of envelopes, and 1 for others. Minimum: 1.
+    /// takes a slice of envelopes, and not set for others. Minimum: 1.
     ///
-    /// Without this option, the others share their commits under a backlog on PostgreSQL, and are still called once.
+    /// Without this option, the others share their commits under a backlog on PostgreSQL. A message has one effect, but its handler can be called again.
     /// With 1, each message has its own transaction, which stores its key before the call.
     ///
     /// The option applies to all handlers, also to those of single messages. [`prefetch`](Self::prefetch) limits the
     /// size. With several consumers on PostgreSQL, the running batches share three quarters of it. If one batch can't
     /// have this size, the consumer logs it at startup.
     ///
-    /// A batch contains messages of one consumer and different aggregates. It does not wait for more messages. It saves
+    /// A batch contains messages of one consumer and different aggregates. Under load, it waits up to 50 ms for more. It saves
     /// most of the database's work for a message, above all the commit. If a handler or the commit fails, the whole
     /// batch is rolled back, and each message is handled in its own transaction. The next batches are smaller for a
     /// while.

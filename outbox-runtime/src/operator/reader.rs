@@ -55,11 +55,12 @@ impl Service {
     /// See [`Operations::shown_name`](super::operations::Operations::shown_name). `name` is that of the tool.
     pub(super) async fn shown_name(&self, name: &str) -> String {
         let stored: Result<_> = match name {
-            "default" => async { read!(self, stored_service_name()) }.await,
-            _ => Ok(None),
+            "default" => async { read!(self, stored_service_names()) }.await,
+            _ => Ok(Vec::new()),
         };
         // The next read reports a failure.
-        stored.ok().flatten().unwrap_or_else(|| name.to_owned())
+        let first = stored.unwrap_or_default().into_iter().next();
+        first.unwrap_or_else(|| name.to_owned())
     }
 
     pub(super) async fn processes_with_parked(&self, ids: &[String]) -> Result<Vec<String>> {

@@ -118,7 +118,7 @@ pub use mapping::{
     ValueObject, ValueObjectRow, add_nodes, load_mapped, renamed, require_values,
 };
 #[cfg(feature = "testing")]
-pub(crate) use mapping::{TableDump, dump_tables};
+pub(crate) use mapping::{DumpedTable, TableDump, dump_mapped, dump_plain};
 pub use parking::ParkingStore;
 pub use parking::cause_id::CauseId;
 pub use parking::dead_letters::{DeadLetterStore, ParkedRequest};

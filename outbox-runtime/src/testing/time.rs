@@ -45,7 +45,10 @@ impl<DB: Backend> TestApp<DB> {
     ///
     /// # Errors
     /// The problems that [`App::start`] finds.
-    pub async fn start_at(app: App<DB>, now: OffsetDateTime) -> Result<Self, TestError> {
+    #[rustfmt::skip]
+    pub async fn start_at( // for chrono, jiff or `SystemTime`, call `start_at_time`
+        app: App<DB>, now: OffsetDateTime,
+    ) -> Result<Self, TestError> {
         let outbox = app.outbox();
         outbox
             .inner

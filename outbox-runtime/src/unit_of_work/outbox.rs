@@ -9,7 +9,7 @@ use super::events::limits::{EventLimits, LimitCheck};
 use super::transaction::joined_units::JoinedUnits;
 use crate::clock::Clock;
 use crate::domain::{PropagatedHeaders, Tenants};
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{self, Backend, Error, Migration, Names, Signal, TypedDriver};
 
 /// The outbox of a service. It begins units of work, and its tables store their events until a relay has
@@ -131,6 +131,9 @@ impl<DB: Backend> Outbox<DB> {
     /// call it at the same time. On MySQL without the privilege `ALTER`, it warns and leaves out migration 23, which is
     /// optional.
     ///
+    /// It warns if it creates tables although the service has others, because its [schema](OutboxBuilder::schema) was
+    /// added or is missing.
+    ///
     /// # Errors
     /// [`Error::DatabaseTooOld`] or [`Error::UnsupportedDatabase`] for such a server, [`Error::MigrationsTooNew`] if
     /// the tables are too new for this program, [`Error::OldInstances`] if instances that use tables of format 1
@@ -140,7 +143,39 @@ impl<DB: Backend> Outbox<DB> {
     /// All migrations run in one transaction, so a cancelled call applies all of them or none. On MySQL, the next call
     /// continues.
     pub async fn migrate(&self) -> Result<(), Error> {
+        self.inner.store.check_version().await?;
+        // Only the warning depends on it, and a role need not be able to read the other tables.
+        if let Ok(Some(other)) = self.tables_left_behind().await {
+            tracing::warn!(
+                "creating a second outbox: this service has tables in {other}, whose waiting events, keys and sagas \
+                 don't move; give each of its programs the same `.schema(..)`, or none"
+            );
+        }
         self.inner.store.migrate().await
+    }
+
+    async fn tables_left_behind(&self) -> Result<Option<String>, Error> {
+        let (all, prefix) = (DB::MIGRATIONS.len(), self.names().prefix());
+        let schemas = match self.names().schema() {
+            _ if self.missing_migrations().await?.len() < all => return Ok(None),
+            Some(_) => vec![None],
+            None => store_read!(self.inner, "listing schemas", other_schemas(prefix))?
+                .into_iter()
+                .map(Some)
+                .collect(),
+        };
+        for schema in schemas {
+            let mut builder = Self::builder(self.service(), self.pool().clone()).prefix(prefix);
+            builder.schema.clone_from(&schema);
+            let other = builder.build()?;
+            if other.missing_migrations().await?.len() < all {
+                let names = store_read!(other.inner, "reading a service", stored_service_names())?;
+                if names.is_empty() || names.iter().any(|name| name == self.service()) {
+                    return Ok(Some(schema.unwrap_or("the default schema".to_owned())));
+                }
+            }
+        }
+        Ok(None)
     }
 
     /// The SQL of all migrations. Add it to your own migrations if you do not call

@@ -10,6 +10,7 @@
     unreachable_pub
 )]
 
+mod conflicts;
 mod life;
 mod repairs;
 mod republish;

@@ -33,14 +33,20 @@ pub struct Cancelled {
 
 #[domain_event(version = 1)]
 pub struct Paid {
-    payment: i64,
-    sent_at: OffsetDateTime,
+    pub payment: i64,
+    pub sent_at: OffsetDateTime,
 }
 
 #[aggregate(table = "bookings", events(Booked, Cancelled))]
 pub struct Booking {
-    id: i64,
-    root: AggregateRoot,
+    pub id: i64,
+    pub root: AggregateRoot,
+}
+
+impl Booking {
+    pub fn raise_cancelled(&mut self, booking: i64) {
+        self.raise(Cancelled { booking });
+    }
 }
 
 #[aggregate(table = "cards")]
@@ -51,9 +57,9 @@ pub struct Card {
 
 #[aggregate(table = "charges")]
 pub struct Charge {
-    id: i64,
-    cents: i64,
-    root: AggregateRoot,
+    pub id: i64,
+    pub cents: i64,
+    pub root: AggregateRoot,
 }
 
 #[aggregate(table = "receipts")]
@@ -218,7 +224,7 @@ pub async fn book<DB: HotelDb>(outbox: &Outbox<DB>) -> Result<()> {
 pub async fn cancel<DB: HotelDb>(outbox: &Outbox<DB>) -> Result<()> {
     let mut uow = begin(outbox).await?;
     let mut booking = uow.get::<Booking>(&1).await?;
-    booking.raise(Cancelled { booking: 1 });
+    booking.raise_cancelled(1);
     uow.save(&mut booking).await?;
     uow.commit().await
 }

@@ -4,4 +4,6 @@
 mod hotel;
 mod limits;
 mod mistakes;
+mod plain_tables;
+mod remedies;
 mod tenants;

@@ -61,9 +61,7 @@ mod slow {
 
     #[tokio::test]
     async fn a_call_crashes_unless_that_needs_an_operator() {
-        let story =
-            "if the call `repeated` crashes after step 2 of `Paid`, `mails` is 2 instead of 1";
-        fails_with(mails("repeated"), story).await;
+        assert_eq!(mails("repeated").await.unwrap(), 5);
         assert_eq!(mails("careful").await.unwrap(), 3);
     }
 

@@ -39,3 +39,4 @@ mod statements;
 mod steps;
 mod update;
 mod write_order;
+mod wrong_discriminator;

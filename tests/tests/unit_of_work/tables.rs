@@ -1,7 +1,7 @@
 use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, BankDb, BellRang, SCHEMA, id};
-use outbox_tests::{Fixture, on_each_database};
+use outbox_tests::{Fixture, Log, on_each_database};
 
 on_each_database!(
     migrating_again_changes_nothing,
@@ -170,6 +170,55 @@ async fn a_custom_schema_is_created_and_used() {
             .number("SELECT count(*) FROM shop.s_outbox_message")
             .await,
         1
+    );
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_new_schema_beside_the_tables_of_the_same_service_gets_a_warning() {
+    let fixture = outbox_tests::postgres().await;
+    let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
+    uow.raise(BellRang { times: 1 }).unwrap();
+    uow.commit().await.unwrap();
+    let own = fixture.outbox.service();
+    for (service, schema, prefix, warns) in [
+        (own, "messaging", "", true),
+        (own, "messaging", "", false),
+        ("another", "other", "", false),
+        (own, "messaging", "new_", false),
+    ] {
+        let (log, _guard) = Log::record();
+        let builder = Outbox::builder(service, fixture.pool.clone()).schema(schema);
+        builder
+            .prefix(prefix)
+            .build()
+            .unwrap()
+            .migrate()
+            .await
+            .unwrap();
+        assert_eq!(
+            log.text().contains("creating a second outbox"),
+            warns,
+            "{service} {schema} {prefix}"
+        );
+    }
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_forgotten_schema_gets_a_warning() {
+    let pool = <sqlx::Postgres as outbox_tests::TestDatabase>::create()
+        .await
+        .0;
+    let (log, _guard) = Log::record();
+    let builder = Outbox::builder("shop", pool.clone()).schema("messaging");
+    builder.build().unwrap().migrate().await.unwrap();
+    assert!(!log.text().contains("second outbox"));
+    Outbox::new("shop", pool).migrate().await.unwrap();
+    assert!(
+        log.text().contains("this service has tables in messaging"),
+        "{}",
+        log.text()
     );
 }
 

@@ -35,7 +35,7 @@ async fn edit(
     text: String,
 ) -> Result<impl IntoResponse> {
     let mut uow = outbox.begin(context).await?;
-    let mut article = uow.get_if_match::<Article>(&id, seen).await?;
+    let mut article = uow.get_if_match::<Article>(&id, seen.accept_weak()).await?;
     article.text = text;
     uow.save(&mut article).await?;
     uow.commit().await?;
@@ -59,13 +59,15 @@ async fn only_an_edit_of_the_current_version_is_stored() -> Result<(), Box<dyn s
         Client::builder().no_proxy().build()?,
     );
     tokio::spawn(axum::serve(listener, router).into_future());
-    let cases: [(i64, &[&str], u16, Option<&str>); 10] = [
+    let cases: [(i64, &[&str], u16, Option<&str>); 12] = [
         (1, &[r#""1""#], 200, Some(r#""2""#)),
         (1, &[r#""1""#], 412, None),
         (2, &[r#""1""#], 200, Some(r#""2""#)),
         (1, &[r#""a,b", "9""#, r#""2""#], 200, Some(r#""3""#)),
         (1, &["*"], 200, Some(r#""4""#)),
-        (1, &[r#"W/"4""#], 412, None),
+        (1, &[r#"W/"3""#], 412, None),
+        (2, &[r#"W/"2""#], 200, Some(r#""3""#)),
+        (2, &[r#""3-gzip""#], 200, Some(r#""4""#)),
         (1, &[""], 412, None),
         (1, &["4"], 400, None),
         (1, &[], 428, None),

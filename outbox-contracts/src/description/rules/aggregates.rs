@@ -2,9 +2,9 @@
 
 use super::fields::{Readers, children, compare};
 use super::{Comparison, quoted};
-use crate::description::file::{Aggregate, Names};
+use crate::description::file::{Aggregate, Names, Numbers};
 use crate::description::key::Key;
-use crate::description::shape::{Fields, UNCHECKED};
+use crate::description::shape::{Fields, UNCHECKED, plain};
 
 const OTHER_ORDER: &str = "New events can overtake older ones, and keys or streams that contain the aggregate no longer match.";
 
@@ -24,6 +24,7 @@ impl Comparison<'_> {
                 self.id(&subject, old, new);
             }
             self.tables(&subject, old, new);
+            self.mappings(&subject, old, new);
             for event in old.raises.difference(&new.raises) {
                 let had_it = |name| {
                     self.old
@@ -88,8 +89,22 @@ impl Comparison<'_> {
             self.report(
                 format!("{subject} has {} instead of {}", quoted(added), quoted(removed)),
                 "The stored values are no longer loaded. If a migration renames the column, the old release fails.",
-                "keep the name with `column = \"..\"` on the field, or remove the old column one release later",
+                "keep the name with `column = \"..\"` or `parent = \"..\"` on the field, or remove the old column one release later",
             );
+        }
+        for name in before.difference(&after) {
+            if self
+                .new
+                .skipped
+                .iter()
+                .any(|field| plain(field) == plain(name))
+            {
+                self.report(
+                    format!("{subject}: `{name}` gets `skip`"),
+                    "The field has its `Default` after each load, and a save no longer stores it.",
+                    "remove `skip`, or write `read_only` if the database fills the column",
+                );
+            }
         }
         let mut changes = Vec::new();
         for name in &before {
@@ -105,6 +120,36 @@ impl Comparison<'_> {
                 "Stored rows fail to load, or lose a value.",
                 format!("{remedy}; or migrate the values to a new column"),
             );
+        }
+    }
+
+    /// Like [`labels`](Self::labels). A variant can get another name if it keeps its number.
+    pub(super) fn numbers(&mut self) {
+        for old in self.old.numbers.difference(&self.new.numbers) {
+            let shared = |new: &&Numbers| old.keys().filter(|name| new.contains_key(*name)).count();
+            let changed = self.new.numbers.difference(&self.old.numbers);
+            let Some(new) = changed.filter(|new| shared(new) > 0).max_by_key(shared) else {
+                continue;
+            };
+            let is_lost = |(name, number): &(&String, &i128)| match new.get(*name) {
+                Some(other) => other != *number,
+                None => !new
+                    .iter()
+                    .any(|(name, other)| other == *number && !old.contains_key(name)),
+            };
+            let lost = old.iter().filter(is_lost);
+            let lost = Vec::from_iter(lost.map(|(name, number)| format!("{name} = {number}")));
+            if !lost.is_empty() {
+                self.report(
+                    format!(
+                        "value object {} loses {}",
+                        quoted(self.new.numbered.get(new)),
+                        quoted(&lost)
+                    ),
+                    "Rows with such a number load as another variant, or fail to load.",
+                    "keep each variant with its number, and give a new variant an unused one",
+                );
+            }
         }
     }
 

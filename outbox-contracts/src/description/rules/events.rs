@@ -57,7 +57,18 @@ impl Comparison<'_> {
             } else {
                 Readers::Others
             };
-            for (change, remedy) in field_changes(&shape.fields, &current.fields, readers) {
+            let mut changes = field_changes(&shape.fields, &current.fields, readers);
+            if let Some(sample) = shape
+                .sample
+                .as_ref()
+                .filter(|one| changes.is_empty() && current.rejects(one))
+            {
+                changes.push((
+                    format!("the former sample {sample} is rejected"),
+                    "accept each value that was valid",
+                ));
+            }
+            for (change, remedy) in changes {
                 self.report(
                     format!("event `{name}` v{version}: {change}"),
                     "One release can't decode the payloads of the other, or loses a value.",

@@ -105,7 +105,9 @@ pub(super) fn compare(
         }
     }
     for (child, field) in added {
-        if is_object && !field.is_optional {
+        if is_object && !field.is_optional && field.is_hidden {
+            changes.push((format!("the field `{child}` is added, and may be required"), "give it `#[serde(default)]`, and accept the change, because a validating field beside it hides that"));
+        } else if is_object && !field.is_optional {
             changes.push((format!("the required field `{child}` is added"), "give a new field `#[serde(default)]`, and a renamed one `#[serde(rename = \"..\")]`"));
         } else if before.kind == ENUM && after.kind == ENUM && readers == Readers::Others {
             changes.push((

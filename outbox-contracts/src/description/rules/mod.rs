@@ -4,6 +4,7 @@ mod aggregates;
 mod consumers;
 mod events;
 mod fields;
+mod mappings;
 mod sagas;
 mod service;
 
@@ -27,6 +28,7 @@ pub(super) fn compare(old: &Service, new: &Service) -> Vec<DangerousChange> {
     comparison.tenants();
     comparison.aggregates();
     comparison.labels();
+    comparison.numbers();
     comparison.events();
     comparison.calls();
     comparison.consumers();

@@ -34,13 +34,21 @@ impl Comparison<'_> {
                 "keep the old struct, and name it in `upcast_from`",
             );
         }
-        if old.versions.newest == new.versions.newest {
-            for (change, remedy) in field_changes(&old.state, &new.state, Readers::Saga) {
-                self.report(
-                    format!("the state of {subject}: {change}"),
-                    UNREADABLE,
-                    new_version(remedy, new.versions.newest),
-                );
+        let newest = (&old.versions.newest, &old.state);
+        for (version, before) in old.older_states.iter().chain([newest]) {
+            if *version == new.versions.newest {
+                for (change, remedy) in field_changes(before, &new.state, Readers::Saga) {
+                    let change = format!("the state of {subject}: {change}");
+                    self.report(change, UNREADABLE, new_version(remedy, *version));
+                }
+            } else if let Some(after) = new.older_states.get(version) {
+                for (change, _) in field_changes(before, after, Readers::Saga) {
+                    self.report(
+                        format!("version {version} of the state of {subject}: {change}"),
+                        UNREADABLE,
+                        "restore the struct in `upcast_from`, and give it its own copy of each nested type that has changed",
+                    );
+                }
             }
         }
     }

@@ -6,10 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use outbox_runtime::__private::facts::{Expected, LAST, Stop, Trace};
+use outbox_runtime::__private::facts::{Defaults, Expected, LAST, Stop, Trace};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
+use super::file::Format;
 use super::stable_hash;
 
 const MAX_DEPTH: usize = 8;
@@ -37,6 +38,9 @@ pub(super) struct Shape {
     /// A sample of each variant, by the JSON pointer of its enum.
     #[serde(skip)]
     pub(super) variants: BTreeMap<String, Vec<String>>,
+    /// `None` if the shape was read from a file.
+    #[serde(skip)]
+    trace: Option<Trace>,
 }
 
 /// Written as `i64` or `optional string or null`.
@@ -46,6 +50,8 @@ pub(super) struct Field {
     pub(super) kind: String,
     pub(super) is_nullable: bool,
     pub(super) is_optional: bool,
+    /// Whether it may have a default, which a field without a sample hides. The file lacks this.
+    pub(super) is_hidden: bool,
 }
 
 impl fmt::Display for Field {
@@ -71,6 +77,7 @@ impl From<String> for Field {
                 .to_owned(),
             is_nullable: text.ends_with(" or null"),
             is_optional: text.starts_with("optional "),
+            is_hidden: false,
         }
     }
 }
@@ -92,7 +99,22 @@ impl Shape {
             fields,
             sample,
             variants: walk.variants,
+            trace: Some(trace),
         }
+    }
+
+    /// The shape of a type whose attribute has listed the defaults of its own fields.
+    pub(super) fn declared(trace: Trace, defaults: Defaults, format: Format) -> Self {
+        let mut shape = Self::of(trace);
+        let is_enum = shape.fields.get("").is_some_and(|one| one.kind != OBJECT);
+        for (path, field) in &mut shape.fields {
+            let is_own = path.matches('.').count() == usize::from(is_enum);
+            if field.is_hidden && is_own && format != Format::First {
+                field.is_optional |= defaults.iter().any(|one| plain(one) == plain(path));
+                field.is_hidden = false;
+            }
+        }
+        shape
     }
 
     /// A version that only a hand-written `decode` knows.
@@ -101,13 +123,27 @@ impl Shape {
             fields: [(String::new(), UNCHECKED.to_owned().into())].into(),
             sample: None,
             variants: BTreeMap::new(),
+            trace: None,
         }
+    }
+
+    /// Whether the type refuses the sample of another release.
+    pub(super) fn rejects(&self, sample: &str) -> bool {
+        let (Some(trace), Ok(sample)) = (self.trace, serde_json::from_str(sample)) else {
+            return false;
+        };
+        !catch_unwind(AssertUnwindSafe(|| trace(&sample))).is_ok_and(|result| result.is_ok())
     }
 }
 
 fn one_line(mut sample: Value) -> String {
     sample.sort_all_objects();
     sample.to_string()
+}
+
+/// A name without what `rename_all` changes: the case and the separators.
+pub(super) fn plain(name: &str) -> String {
+    name.to_lowercase().replace(['_', '-'], "")
 }
 
 /// A name as one part of a path in [`Fields`].
@@ -254,6 +290,7 @@ impl Walk {
             kind: kind.to_owned(),
             is_nullable,
             is_optional: false,
+            is_hidden: false,
         };
         self.fields.insert(self.name(None), field);
         sample
@@ -297,6 +334,7 @@ impl Walk {
                 field.is_optional = required
                     .as_ref()
                     .map_or(field.is_nullable, |all| !all.contains_key(*name));
+                field.is_hidden = required.is_none();
             }
         }
         let mut object = required?;

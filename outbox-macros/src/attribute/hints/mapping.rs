@@ -68,6 +68,14 @@ pub(crate) const AGGREGATE: Hints = &[
         "store the id of the other aggregate in a field, or make this struct an `#[entity]` among its `children`",
     ),
     (
+        "discriminator",
+        "write it after `children = \"...\"`, on the field whose table is shared; each aggregate needs a table or a view of its own",
+    ),
+    (
+        "references position first_position order_by",
+        "write it after `children = \"...\"`, on the field with the children",
+    ),
+    (
         "clone cloneable copy",
         "write `stored_copy` to copy an aggregate without its events",
     ),
@@ -144,7 +152,7 @@ pub(crate) const ENTITY: Hints = &[
         "only an aggregate raises events; write `events(...)` in its attribute",
     ),
     (
-        "archive",
+        "archive discriminator references position first_position order_by",
         "write it after `children = \"...\"`, on the field that contains the entity",
     ),
     ("id", "write `#[entity(id)]` on the field"),
@@ -201,7 +209,15 @@ pub(crate) const VALUE_OBJECT: Hints = &[
         "write `#[value_object(column = \"...\")]` on a field",
     ),
     (
-        "tag content untagged discriminator",
+        "discriminator",
+        "for children in a shared table, write it after `children = \"...\"` on the aggregate's field; an enum stores its variant in the column of the field that contains it",
+    ),
+    (
+        "references position first_position order_by archive",
+        "write it after `children = \"...\"`, on the aggregate's field",
+    ),
+    (
+        "tag content untagged",
         "an enum stores its variant in the column of the field that contains it; name that column with `#[aggregate(column = \"kind\")]` on the field, and add `embed` for an enum with data",
     ),
     (
@@ -348,8 +364,12 @@ pub(crate) const COLUMN: Hints = &[
         "an `Option` is a nullable column; remove this key",
     ),
     (
-        "type sql_type column_type with try_from serialize_as deserialize_as stored_as",
+        "type sql_type column_type with try_from serialize_as deserialize_as",
         "the field's type decides how it is stored; use a `#[value_object]` newtype or enum, or write `json`",
+    ),
+    (
+        "stored_as repr",
+        "write `#[value_object(stored_as = i32)]` on the enum that is the field's type",
     ),
     (
         "encrypt encrypted personal pii",

@@ -15,6 +15,7 @@ fn valid_signatures() {
         parse_quote! { async fn f(e: Envelope<A>, u: &mut UnitOfWork<'_, Sqlite>) -> Result<(), E> {} },
         parse_quote! { async fn f<DB: Shop>(e: outbox_runtime::Envelope<a::A>, u: &mut UnitOfWork<'_, DB>) -> anyhow::Result<()> {} },
         parse_quote! { async fn f(Envelope { event, .. }: Envelope<A>, _: &mut UnitOfWork<'_, sqlx::Postgres>, State(a): State<A>, State(b): State<Arc<B>>) -> MyResult {} },
+        parse_quote! { async fn f(e: &a::A, u: &mut Uow<'_>) -> Result<()> {} },
         parse_quote! { async fn f<DB: Shop>(e: Paid, u: &mut Uow<'_, DB>) -> Outcome<E> {} },
     ] {
         assert_eq!(errors(function), Vec::<String>::new());
@@ -24,7 +25,7 @@ fn valid_signatures() {
 #[test]
 fn all_errors_are_reported() {
     let errors = errors(parse_quote! {
-        fn f<'a, T, const N: usize>(e: &A, u: UnitOfWork<'_, Sqlite>, s: Limits) -> Result<bool> {}
+        fn f<'a, T, const N: usize>(e: &mut A, u: UnitOfWork<'_, Sqlite>, s: Limits) -> Result<bool> {}
     });
     for part in [
         "`async fn f`",

@@ -8,7 +8,7 @@ use super::Setup;
 use super::brokers::BrokerPair;
 use crate::app::checks;
 use crate::app::checks::unused::warn_about_unused;
-use crate::app::checks::{debezium, stored_values, tenants};
+use crate::app::checks::{conflicts, debezium, stored_values, tenants};
 use crate::app::error::AppError;
 use crate::app::running::{AppParts, RunningApp};
 use crate::app::tasks::broker_check::CheckedBroker;
@@ -52,6 +52,7 @@ impl Setup {
             .group_of(self.service.name())
             .to_owned();
         let mut handlers = Handlers::collect(&*self.typed, group, &self.selection, &self.states);
+        let grace = self.deadline / 4 * 3;
         // Without consumers, the tables can belong to another group.
         let group = self.is_consuming(&handlers).then_some(group);
         let problems = self.check(&handlers, group, tables).await?;
@@ -66,6 +67,7 @@ impl Setup {
         }
         if let (Some(_), Ok(handlers), Some(broker)) = (group, &mut handlers, &self.subscriber) {
             handlers.warn_about_keys();
+            conflicts::warn_about_timeouts(handlers, grace);
             // After all checks, because a program that can't start must not register its handlers. With a stricter
             // isolation level, two instances can conflict.
             let (service, options) = (&self.service, &self.consumer_options);
@@ -106,6 +108,7 @@ impl Setup {
             .filter(|_| self.debezium_slot.is_none());
         let routing = publisher.and_then(Publisher::routing);
         if let Some(routing) = &routing {
+            conflicts::warn_about_topics(routing);
             self.service.store_app_routing(routing).await;
         }
         let brokers = CheckedBroker::all(
@@ -125,9 +128,7 @@ impl Setup {
         let has_test_broker = self.consumer_options.has_test_broker;
         let consumer = self.subscriber.filter(|_| self.with_consumers).map(|from| {
             let mut consumer = ConsumerPart::new(self.typed, from);
-            let options = self
-                .consumer_options
-                .shutdown_deadline(self.deadline / 4 * 3);
+            let options = self.consumer_options.shutdown_deadline(grace);
             (consumer.options, consumer.health) = (options.within_limits(), self.health.clone());
             (consumer.states, consumer.selection) = (Arc::new(self.states), self.selection);
             consumer.is_part_of_app = true;
@@ -210,8 +211,8 @@ impl Setup {
         let mut problems = checks::check_names();
         if self.with_relay && self.publisher.is_none() && self.debezium_slot.is_none() {
             problems.push(Problem::new(
-                "the relay has no broker to publish to; call `.broker(..)` or `.publisher(..)`, or \
-                 `.without_relay()` if another process publishes the events",
+                "the relay has no broker to publish to; call `.database_broker()` to use only the database, \
+                 `.broker(..)` or `.publisher(..)`, or `.without_relay()` if another process publishes the events",
             ));
         }
         let checks = [
@@ -269,8 +270,8 @@ impl Setup {
             Err(problems) => problems.clone(),
             Ok(handlers) if !handlers.is_empty() && self.subscriber.is_none() => {
                 vec![Problem::new(
-                    "the handlers have no broker to receive messages from; call `.broker(..)` or \
-                     `.subscriber(..)`, or `.without_consumers()` if another process handles the messages",
+                    "the handlers have no broker to receive messages from; call `.database_broker()` to use only the \
+                     database, `.broker(..)` or `.subscriber(..)`, or `.without_consumers()` if another process handles the messages",
                 )]
             }
             Ok(_) => Vec::new(),

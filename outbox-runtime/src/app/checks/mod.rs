@@ -1,5 +1,6 @@
 //! The checks at startup.
 
+pub(crate) mod conflicts;
 pub(super) mod debezium;
 pub(super) mod stored_values;
 pub(super) mod tables;

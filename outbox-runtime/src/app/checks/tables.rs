@@ -204,6 +204,10 @@ impl<DB: Backend> Check<'_, DB> {
                 "{subject} has no column(s) {columns}; add them, or write `#[aggregate(column = \"..\")]` or \
                  `#[aggregate(skip)]` on the fields"
             ),
+            (false, false) if wanted.contains(&"column") && wanted.contains(&"value") => format!(
+                "{subject} has no column(s) {columns}; a discriminator is a column with its value, as in \
+                 `discriminator(owner_type = \"Order\")`"
+            ),
             (false, false) => format!(
                 "{subject} has no column(s) {columns}; add them, or set their names with `column = \"..\"` on the \
                  child's fields, and with `parent`, `position` or `order_by` on the aggregate's field"

@@ -70,7 +70,7 @@ fn unused_calls() -> impl Iterator<Item = Problem> {
     all.filter(move |call| !is_used(call)).map(|call| {
         let message = format!(
             "the external call `{}` is never made, because no handler names it; add `after = {}` to the \
-             `#[idempotent_handler]` that needs its answer, or `handler(key = \"..\")` to the call",
+             `#[idempotent_handler]` that needs its answer, or `handler` to the call",
             call.function,
             call.function.rsplit("::").next().unwrap_or_default(),
         );

@@ -1,7 +1,7 @@
 //! Which messages are in one transaction, whether they are delivered or parked.
 //!
 //! If anything in a batch fails, all of it is rolled back, and each message is handled alone. So parked messages,
-//! counters and retries are the same as without batches. A batch does not wait for more messages.
+//! counters and retries are the same as without batches. `pipeline/batch_queue.rs` decides when a batch starts.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock};

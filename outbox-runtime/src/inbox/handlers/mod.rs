@@ -357,7 +357,7 @@ fn same_call_name(one: &HandlerRegistration, other: &HandlerRegistration) -> Opt
     }
     let problem = format!(
         "the external calls of the handlers `{}` and `{}` have the same name `{}`; give the newer handler its own \
-         call with another `name`",
+         call with another `name`, or remove `handler` from a call whose handler you have written",
         one.function, other.function, call.name
     );
     Some(at(one, problem))

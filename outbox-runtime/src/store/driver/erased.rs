@@ -170,7 +170,6 @@ impl<DB: Backend<Connection: Sync>> Driver for TypedDriver<DB> {
     }
 
     async fn migrate(&self) -> Result<(), Error> {
-        DB::check_version(&self.pool).await?;
         self.store.migrate(&self.pool).await?;
         self.complete_upgrade().await.map(drop)
     }

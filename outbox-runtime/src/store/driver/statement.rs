@@ -65,13 +65,14 @@ statements! {
     #[cfg(feature = "metrics")] parked_oldest_dead
     // upkeep/sql/
     broker_forget broker_read broker_relays broker_store format_1_causes format_1_leases format_1_set_causes
-    lease_begin lease_end migration_columns migration_newest migrations_applied partition_add partition_claim
-    partition_release partition_vacant recent_event_types relay_claim relay_release relay_vacant request_count
+    lease_begin lease_end migration_columns migration_newest migration_schemas migrations_applied partition_add
+    partition_claim partition_release partition_vacant recent_event_types relay_claim relay_release relay_vacant request_count
     retention_calls retention_count retention_declare retention_declared retention_discarded retention_expire
     retention_inbox retention_journal retention_notes retention_outbox retention_requests retention_sagas
     retention_skip routing_forget routing_read routing_store source_add source_read subscription_resume
     testing_advance_calls testing_advance_parked testing_advance_retries testing_advance_sagas
-    testing_advance_scheduled testing_calls_due testing_end_declarations testing_pending_events testing_retries_due
+    testing_advance_scheduled testing_calls_due testing_columns testing_end_declarations testing_pending_events
+    testing_retries_due
     // workflows/sql/
     call_add call_answers call_end call_find call_list call_lock call_messages call_note call_parked call_renew
     call_update call_wait call_wake

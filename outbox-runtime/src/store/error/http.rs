@@ -2,6 +2,13 @@
 
 use super::{Error, OnceError};
 
+pub(super) const fn mismatch(is_weak: bool) -> &'static str {
+    match is_weak {
+        true => "has in a weak tag, as from a proxy that compresses; call `IfMatch::accept_weak`",
+        false => "has not seen; load it again",
+    }
+}
+
 impl Error {
     /// The HTTP status, for any web framework. Don't send the error's text to a client, because it can contain ids.
     ///
@@ -43,10 +50,11 @@ impl Error {
             Error::Context(_)
             | Error::TooFarAhead { .. }
             | Error::Once(OnceError::InvalidLength { .. }) => (422, "invalid value"),
-            Error::VersionMismatch { .. } => (
+            Error::VersionMismatch { is_weak: true, .. } => (
                 412,
-                "it has changed, or If-Match is a weak tag; load it again",
+                "If-Match has a weak tag, as from a proxy that compresses; the service must call `IfMatch::accept_weak`",
             ),
+            Error::VersionMismatch { .. } => (412, "it has changed; load it again"),
             Error::EventTooLarge { .. } => (413, "too large"),
             _ if self.is_transient() => (503, "try again later"),
             _ => (500, "internal error"),

@@ -14,13 +14,8 @@ use crate::store::mapping::MappingProblem;
 /// ```
 /// use outbox_runtime::Error;
 ///
-/// fn http_status(error: &Error) -> u16 {
-///     match error {
-///         Error::NotFound { .. } => 404,
-///         Error::VersionConflict { .. } | Error::AlreadyExists { .. } => 409,
-///         error if error.is_transient() => 503,
-///         _ => 500,
-///     }
+/// fn is_missing(error: &Error) -> bool {
+///     matches!(error, Error::NotFound { .. })
 /// }
 /// ```
 #[derive(thiserror::Error)]
@@ -137,13 +132,15 @@ pub enum Error {
         aggregate_id: String,
     },
     /// [`get_if_match`](crate::UnitOfWork::get_if_match) found another version than the client has seen.
-    #[error("{aggregate_type} has version {version}, which the client has not seen; load it again")]
+    #[error("{aggregate_type} has version {version}, which the client {}", super::http::mismatch(*is_weak))]
     #[non_exhaustive]
     VersionMismatch {
         /// The aggregate's type.
         aggregate_type: &'static str,
         /// Its current version.
         version: i64,
+        /// Whether the client has sent this version in a weak tag.
+        is_weak: bool,
     },
     /// An aggregate with `require_event` was added, changed or removed without an event.
     #[error(
@@ -347,7 +344,7 @@ pub enum Error {
     /// The outbox tables are missing or outdated.
     #[error(
         "the outbox tables are at migration {found}, but this program needs {needed}; \
-         run `Outbox::migrate` or the SQL of `Outbox::missing_migrations`"
+         run `Outbox::migrate` or the SQL of `Outbox::missing_migrations`, or check the schema and the prefix"
     )]
     NotMigrated {
         /// The newest applied migration; 0 for an empty database.

@@ -60,12 +60,29 @@ impl Store {
         self.sql.migration_newest.query().one(connection).await
     }
 
-    /// The name under which the service has used its tables.
-    pub(crate) async fn stored_service_name(
+    /// The names under which the service has used its tables: its group, and that in its newest event.
+    pub(crate) async fn stored_service_names(
         &self,
         connection: &mut dyn Session,
-    ) -> SqlResult<Option<String>> {
-        self.sql.service_name.query().one(connection).await
+    ) -> SqlResult<Vec<String>> {
+        let query = self.sql.service_name.query();
+        let (group, producer): (Option<_>, Option<_>) = query.one(connection).await?;
+        Ok(group.into_iter().chain(producer).collect())
+    }
+
+    /// The schemas beside `public` that have an outbox with this prefix.
+    pub(crate) async fn other_schemas(
+        &self,
+        connection: &mut dyn Session,
+        prefix: &str,
+    ) -> SqlResult<Vec<String>> {
+        let table = format!("{prefix}outbox_migration");
+        self.sql
+            .migration_schemas
+            .query()
+            .bind(&*table)
+            .all(connection)
+            .await
     }
 
     /// The standbys that hold an old snapshot.

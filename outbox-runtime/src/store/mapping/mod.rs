@@ -84,7 +84,7 @@ pub(crate) use save::Save;
 pub(super) use sql::Syntax;
 pub(crate) use sql::create_statements;
 #[cfg(feature = "testing")]
-pub(crate) use sql::dump::{TableDump, dump_tables};
+pub(crate) use sql::dump::{DumpedTable, TableDump, dump_mapped, dump_plain};
 pub use table::Table;
 pub use unique_key::UniqueKey;
 pub(crate) use unique_key::{DeclaredKey, MissedKey};

@@ -5,17 +5,27 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::outcome::{Outcome, Row, TableKey};
+use super::outcome::{LeftOut, Outcome, Row};
 use super::values::{Mask, uuids};
+use crate::store::DumpedTable;
+
+/// Of a larger plain table, only the number of rows is compared, because each row is compared with each other one.
+const MAX_PLAIN_ROWS: usize = 200;
+
+pub(super) struct Difference {
+    pub(super) text: String,
+    /// The table or the column. `None` for an observed value.
+    pub(super) place: Option<String>,
+}
 
 pub(super) struct Comparison {
     mask: Mask,
     /// The id columns whose values differ between runs without a fault.
-    random: BTreeSet<(TableKey, &'static str)>,
+    random: BTreeSet<(DumpedTable, String)>,
 }
 
 /// For each generated id of one run, and each table that has it: the ids of the other run that can stand for it.
-type Pairs<'a> = BTreeMap<&'a str, BTreeMap<&'a TableKey, BTreeSet<&'a str>>>;
+type Pairs<'a> = BTreeMap<&'a str, BTreeMap<&'a DumpedTable, BTreeSet<&'a str>>>;
 
 impl Comparison {
     /// Learns from two runs without a fault which ids are generated.
@@ -27,12 +37,12 @@ impl Comparison {
         };
         let mut random = BTreeSet::new();
         for table in first.tables.keys() {
-            for &column in &table.ids {
+            for column in &table.ids {
                 let [a, b] = [first, second].map(|run| {
                     BTreeSet::from_iter(run.rows(table).iter().map(|row| row.get(column)))
                 });
                 if a != b {
-                    random.insert((table.clone(), column));
+                    random.insert((table.clone(), column.clone()));
                 }
             }
         }
@@ -40,34 +50,59 @@ impl Comparison {
         Self { mask, random }
     }
 
+    /// The plain tables and columns that two runs without a fault leave out.
+    pub(super) fn unstable(&self, first: &Outcome, second: &Outcome) -> LeftOut {
+        let mut left_out = LeftOut::new();
+        for (table, rows) in first.tables.iter().filter(|(table, _)| table.is_plain) {
+            let is_mapped = |one: &DumpedTable| one.name == table.name && !one.is_plain;
+            if rows.len() != second.rows(table).len() && !first.tables.keys().any(is_mapped) {
+                left_out.insert(table.name.clone(), "differs without a fault");
+                continue;
+            }
+            for column in &table.columns {
+                let values = |run: &Outcome| {
+                    let cells = run.rows(table).iter().filter_map(|row| row.get(column));
+                    let mut values = Vec::from_iter(cells.map(|text| self.mask.apply(text)));
+                    values.sort();
+                    values
+                };
+                let name = format!("{}.{column}", table.name);
+                if rows.len() > MAX_PLAIN_ROWS {
+                    left_out.insert(name, "over 200 rows");
+                } else if !table.ids.contains(column) && values(first) != values(second) {
+                    left_out.insert(name, "differs without a fault");
+                }
+            }
+        }
+        left_out
+    }
+
     /// Describes the first difference.
-    pub(super) fn difference(&self, expected: &Outcome, actual: &Outcome) -> Option<String> {
+    pub(super) fn difference(&self, expected: &Outcome, actual: &Outcome) -> Option<Difference> {
         for name in expected.observed.keys().chain(actual.observed.keys()) {
             let [old, new] = [expected, actual].map(|run| match run.observed.get(name) {
                 Some(values) => self.mask.apply(&values.join(", ")),
                 None => "missing".to_owned(),
             });
             if old != new {
-                return Some(format!("`{name}` is {new} instead of {old}"));
+                let text = format!("`{name}` is {new} instead of {old}");
+                return Some(Difference { text, place: None });
             }
         }
         let tables = BTreeSet::from_iter(expected.tables.keys().chain(actual.tables.keys()));
         for table in &tables {
             let (old, new) = (expected.rows(table).len(), actual.rows(table).len());
             if old != new {
-                return Some(with_tenant(
-                    table,
-                    format!("`{}` has {new} row(s) instead of {old}", table.name),
-                ));
+                let change = format!("has {new} row(s) instead of {old}");
+                return Some(difference(table, table.name.clone(), &change));
             }
         }
         let mut pairs = self.pairs(expected, actual, None);
         loop {
             for table in &tables {
-                if let Some(text) =
-                    self.in_table(table, expected.rows(table), actual.rows(table), &pairs)
-                {
-                    return Some(with_tenant(table, text));
+                let found = self.in_table(table, expected.rows(table), actual.rows(table), &pairs);
+                if found.is_some() {
+                    return found;
                 }
             }
             let fewer = self.pairs(expected, actual, Some(&pairs));
@@ -87,8 +122,8 @@ impl Comparison {
     ) -> Pairs<'a> {
         let mut pairs = Pairs::new();
         for (table, rows) in &expected.tables {
-            for &column in &table.ids {
-                if !table.has_sequence && !self.random.contains(&(table.clone(), column)) {
+            for column in &table.ids {
+                if !table.has_sequence && !self.random.contains(&(table.clone(), column.clone())) {
                     continue;
                 }
                 for old in rows {
@@ -109,28 +144,41 @@ impl Comparison {
         pairs
     }
 
-    fn changed(
+    fn changed<'t>(
         &self,
-        table: &TableKey,
+        table: &'t DumpedTable,
         old: &Row,
         new: &Row,
         pairs: &Pairs<'_>,
-    ) -> Vec<&'static str> {
-        let mut columns = table.columns.clone();
-        columns.retain(|column| match (old.get(column), new.get(column)) {
-            (Some(old), Some(new)) => !self.is_equal(old, new, pairs),
+    ) -> Vec<&'t String> {
+        let mut columns = Vec::from_iter(&table.columns);
+        columns.retain(|&column| match (old.get(column), new.get(column)) {
+            (Some(old), Some(new)) => !self.is_equal((table, column), old, new, pairs),
             (old, new) => old != new,
         });
         columns
     }
 
-    fn is_equal(&self, old: &str, new: &str, pairs: &Pairs<'_>) -> bool {
+    fn is_equal(
+        &self,
+        (table, column): (&DumpedTable, &String),
+        old: &str,
+        new: &str,
+        pairs: &Pairs<'_>,
+    ) -> bool {
+        // Plain tables have many small counts, whose changes would pass for other ids.
+        let may_refer_to = |other: &DumpedTable| {
+            !(table.is_plain || other.is_plain)
+                || table.references.contains(column)
+                || table.ids.contains(column)
+                || column.to_lowercase().ends_with("id")
+        };
         match pairs.get(old) {
             _ if old == new => true,
             // Unrelated tables have the same numbers, but a random id means the same everywhere.
-            Some(tables) if old.parse::<i64>().is_ok() => {
-                tables.values().any(|ids| ids.contains(new))
-            }
+            Some(tables) if old.parse::<i64>().is_ok() => tables
+                .iter()
+                .any(|(other, ids)| ids.contains(new) && may_refer_to(other)),
             Some(tables) => tables.values().all(|ids| ids.contains(new)),
             None => self.mask.apply(old) == self.mask.apply(new),
         }
@@ -139,11 +187,11 @@ impl Comparison {
     /// Compares equally many rows, in any order.
     fn in_table(
         &self,
-        table: &TableKey,
+        table: &DumpedTable,
         expected: &[Row],
         actual: &[Row],
         pairs: &Pairs<'_>,
-    ) -> Option<String> {
+    ) -> Option<Difference> {
         if expected == actual {
             return None;
         }
@@ -170,23 +218,32 @@ impl Comparison {
             .map(|(_, new)| (self.changed(table, old, new, pairs), new))
             .min_by_key(|(columns, _)| columns.len())?;
         // A value explains more than a generated id.
-        let column = columns.iter().min_by_key(|one| table.ids.contains(one))?;
+        let column = columns
+            .into_iter()
+            .min_by_key(|one| table.ids.contains(one))?;
         let [old, new] = [old, new].map(|row| {
             row.get(column)
                 .map_or_else(|| "NULL".to_owned(), |text| self.mask.apply(text))
         });
-        Some(match old == new {
-            true => format!("`{}.{column}` refers to another row", table.name),
-            false => format!("`{}.{column}` is {new} instead of {old}", table.name),
-        })
+        let change = match old == new {
+            true => "refers to another row".to_owned(),
+            false => format!("is {new} instead of {old}"),
+        };
+        Some(difference(
+            table,
+            format!("{}.{column}", table.name),
+            &change,
+        ))
     }
 }
 
-fn with_tenant(table: &TableKey, text: String) -> String {
-    match &table.tenant {
-        Some(tenant) => format!("{text} for the tenant `{tenant}`"),
-        None => text,
-    }
+fn difference(table: &DumpedTable, place: String, change: &str) -> Difference {
+    let text = match &table.tenant {
+        Some(tenant) => format!("`{place}` {change} for the tenant `{tenant}`"),
+        None => format!("`{place}` {change}"),
+    };
+    let place = Some(place);
+    Difference { text, place }
 }
 
 /// Finds a partner for an expected row, and moves others to do so: an augmenting path of a bipartite matching.
@@ -229,16 +286,19 @@ mod tests {
             ("lines", "order_id", owners),
         ] {
             let row = |(n, &owner): (usize, &usize)| {
-                Row::from([(column, ids[owner].clone()), ("n", n.to_string())])
+                Row::from([
+                    (column.into(), ids[owner].clone()),
+                    ("n".into(), n.to_string()),
+                ])
             };
             let mut rows = Vec::from_iter(owners.iter().enumerate().map(row));
             random.shuffle(&mut rows);
-            let key = TableKey {
-                tenant: None,
+            let key = DumpedTable {
                 name: name.to_owned(),
-                columns: vec![column, "n"],
-                ids: vec!["id"],
+                columns: vec![column.into(), "n".into()],
+                ids: vec!["id".into()],
                 has_sequence,
+                ..DumpedTable::default()
             };
             outcome.tables.insert(key, rows);
         }
@@ -249,19 +309,21 @@ mod tests {
     fn fees(random: &mut Rng, cents: &str) -> Outcome {
         let [loan, other] = [(); 2].map(|()| Uuid::from_u128(random.u128(..)));
         let row = |id: Uuid, cents: &str| {
-            Row::from([("id", id.to_string()), ("cents", cents.to_owned())])
+            Row::from([
+                ("id".into(), id.to_string()),
+                ("cents".into(), cents.to_owned()),
+            ])
         };
         let mut outcome = Outcome::default();
         for (name, rows) in [
             ("loans", vec![row(loan, "1")]),
             ("fees", vec![row(loan, cents), row(other, "900")]),
         ] {
-            let key = TableKey {
-                tenant: None,
+            let key = DumpedTable {
                 name: name.to_owned(),
-                columns: vec!["id", "cents"],
-                ids: vec!["id"],
-                has_sequence: false,
+                columns: vec!["id".into(), "cents".into()],
+                ids: vec!["id".into()],
+                ..DumpedTable::default()
             };
             outcome.tables.insert(key, rows);
         }
@@ -274,7 +336,7 @@ mod tests {
         let mut random = Rng::with_seed(1);
         let [first, second, changed] = ["0", "0", "900"].map(|cents| fees(&mut random, cents));
         let difference = Comparison::new(&first, &second).difference(&first, &changed);
-        assert_eq!(difference.unwrap(), "`fees.cents` is 900 instead of 0");
+        assert_eq!(difference.unwrap().text, "`fees.cents` is 900 instead of 0");
     }
 
     #[test]
@@ -284,10 +346,16 @@ mod tests {
             let mut run = |owners: &[usize]| orders(&mut random, seed % 2 == 0, owners);
             let first = run(&[0, 0, 1]);
             let comparison = Comparison::new(&first, &run(&[0, 0, 1]));
-            assert_eq!(comparison.difference(&first, &run(&[0, 0, 1])), None);
-            let moved = comparison.difference(&first, &run(&[0, 1, 0])).unwrap();
+            assert!(comparison.difference(&first, &run(&[0, 0, 1])).is_none());
+            let moved = comparison
+                .difference(&first, &run(&[0, 1, 0]))
+                .unwrap()
+                .text;
             assert!(moved.starts_with("`lines."), "{moved}");
-            let added = comparison.difference(&first, &run(&[0, 0, 1, 1])).unwrap();
+            let added = comparison
+                .difference(&first, &run(&[0, 0, 1, 1]))
+                .unwrap()
+                .text;
             assert_eq!(added, "`lines` has 4 row(s) instead of 3");
         }
     }

@@ -35,12 +35,7 @@ pub(super) fn of(run: &Run, ignored: &BTreeSet<String>) -> BTreeSet<Fault> {
     let reached = lock(&run.plan).reached.clone();
     for ((code, step), messages) in reached {
         // After a crash, such a call waits for an operator, as its author intends.
-        let needs_operator = handlers(code)
-            .filter_map(|handler| handler.after)
-            .any(|call| {
-                code.call == Some(call.name) && matches!(call.on_unknown, OnUnknown::Operator)
-            });
-        if !needs_operator {
+        if !matches!(on_unknown(code), Some(OnUnknown::Operator)) {
             faults.extend(
                 (1..=messages.len()).map(|nth| Fault::Crash(CrashSite { nth, code, step })),
             );
@@ -84,6 +79,11 @@ fn handlers(code: Code) -> impl Iterator<Item = &'static HandlerRegistration> {
         .filter(move |one| one.consumer == code.consumer.shown && one.event_type == code.event_type)
 }
 
+fn on_unknown(code: Code) -> Option<&'static OnUnknown> {
+    let mut calls = handlers(code).filter_map(|handler| handler.after);
+    Some(&calls.find(|call| code.call == Some(call.name))?.on_unknown)
+}
+
 /// The fields of a message that have a time on which the handler's key depends.
 fn times_in_key(code: Code, message: &Message) -> Vec<String> {
     let mut changed = with_other_times(&message.payload);
@@ -115,7 +115,7 @@ impl Fault {
         match self {
             Self::Hold { consumer, .. } => {
                 let (others, held) = (
-                    Vec::from_iter(lock(&run.plan).overtaking.clone()),
+                    Vec::from_iter(lock(&run.plan).overtaking.keys().copied()),
                     consumer.shown,
                 );
                 match &*others {
@@ -148,16 +148,11 @@ impl Fault {
         }
     }
 
-    pub(super) fn remedy(&self) -> String {
+    /// The setting of the call that crashes.
+    pub(super) fn on_unknown(&self) -> Option<&'static OnUnknown> {
         match self {
-            Self::Hold { .. } => "give handlers whose order matters the same consumer name; if both results are correct, \
-                                  pass the column or the table to `ignore`".to_owned(),
-            Self::Repeat { time: Some(field), event_type, .. } => format!(
-                "remove the time from the handler's key; if it identifies the action, call `ignore(\"{event_type}.{field}\")`"
-            ),
-            Self::Repeat { .. } => "build the handler's key only from values that are stored in the event".to_owned(),
-            Self::Crash(_) => "effects outside of the transaction are repeated after a crash; make them in an \
-                               `#[external_call]`, and send its key to the receiver".to_owned(),
+            Self::Crash(site) => on_unknown(site.code),
+            _ => None,
         }
     }
 }

@@ -3,7 +3,7 @@
 //! | file | job |
 //! |---|---|
 //! | `search.rs` | makes the runs, and reports a difference |
-//! | `faults.rs` | lists the faults that a scenario allows |
+//! | `faults.rs`, `remedy.rs` | list the faults that a scenario allows, and what to do about each |
 //! | `run.rs`, `waits.rs` | the state of one run, and how the app waits in it. `fault/plan.rs` is the consumers' part |
 //! | `outcome.rs`, `compare.rs` | read and compare the results |
 //! | `values.rs` | recognises times and UUIDs |
@@ -11,6 +11,7 @@
 mod compare;
 mod faults;
 mod outcome;
+mod remedy;
 mod run;
 mod search;
 mod values;
@@ -53,12 +54,14 @@ impl<DB: Backend> TestApp<DB> {
     /// - An event is delivered twice. If a key contains a time of its payload, it is also delivered with another time.
     /// - A handler or an external call [crashes](super::crashes) at one step. Calls with `on_unknown = operator` don't.
     ///
-    /// The result is what you [`observe`](Self::observe), and the mapped columns of all aggregates and their children,
-    /// without versions, times and generated ids.
+    /// The result is what you [`observe`](Self::observe), and the rows of your tables, without versions, times and
+    /// generated ids. A column that no aggregate maps counts only if it is equal in two runs without a fault, and its
+    /// table has at most 200 rows. After a crash of a call with `repeat`, only the tables count. It prints what it
+    /// compares, and what it leaves out.
     ///
     /// It can't find a result that is wrong in every run, a mistake that needs two faults, a race inside of a consumer,
-    /// a timeout that overtakes a slow consumer, or a key with a random value of the payload. Other tables, the state of
-    /// sagas, published events and fakes are compared only if you observe them. Also observe small counts: a number that
+    /// a timeout that overtakes a slow consumer, or a key with a random value of the payload. The state of sagas,
+    /// published events and fakes are compared only if you observe them. Also observe small counts: a number that
     /// equals an id from the database can be mistaken for a reference, which hides its change.
     ///
     /// A dead letter fails the run, and a crash counts as a failed attempt. So the retry policy must allow a second one.

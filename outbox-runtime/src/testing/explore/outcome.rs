@@ -7,27 +7,23 @@ use uuid::Uuid;
 use super::run::Run;
 use crate::domain::Tenants;
 use crate::lock::lock;
-use crate::store::{AggregateRegistration, Backend, SqlResult, TableDump, dump_tables};
+use crate::store::{
+    AggregateRegistration, Backend, DumpedTable, SqlResult, TableDump, dump_mapped, dump_plain,
+};
 use crate::unit_of_work::Outbox;
 
 /// The values of a row by column, without those that are `NULL`.
-pub(super) type Row = BTreeMap<&'static str, String>;
+pub(super) type Row = BTreeMap<String, String>;
 
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct TableKey {
-    /// Set if the database separates the rows of tenants.
-    pub(super) tenant: Option<String>,
-    pub(super) name: String,
-    /// Several aggregates can map one table.
-    pub(super) columns: Vec<&'static str>,
-    pub(super) ids: Vec<&'static str>,
-    pub(super) has_sequence: bool,
-}
+/// The tables and columns that are not compared, with the reason.
+pub(super) type LeftOut = BTreeMap<String, &'static str>;
 
 #[derive(Default)]
 pub(super) struct Outcome {
-    pub(super) tables: BTreeMap<TableKey, Vec<Row>>,
+    pub(super) tables: BTreeMap<DumpedTable, Vec<Row>>,
     pub(super) observed: BTreeMap<String, Vec<String>>,
+    /// The tables that can't be read without a tenant.
+    pub(super) hidden: BTreeSet<String>,
 }
 
 impl Outcome {
@@ -40,66 +36,84 @@ impl Outcome {
         let isolated = outbox.inner.tenants.filter(|all| all.isolation.is_some());
         let mappings = Vec::from_iter(AggregateRegistration::all().map(|one| (one.table)()));
         for tenant in tenants_of(run, isolated) {
-            let mut transaction = outbox.pool().begin().await?;
+            let mut open = outbox.pool().begin().await?;
             if let Some((name, Some(value))) =
                 isolated.and_then(|all| all.setting_for(tenant.as_deref()))
             {
-                DB::set_local(&mut transaction, name, Some(&value)).await?;
+                DB::set_local(&mut open, name, Some(&value)).await?;
             }
-            let lacks_tenant = isolated.is_some() && tenant.is_none();
+            let (store, lacks_tenant) =
+                (&outbox.inner.store, isolated.is_some() && tenant.is_none());
+            let mut dumps = dump_plain::<DB>(store, &mut open, &mappings, tenant.is_some()).await?;
             for mapping in &mappings {
-                for dump in dump_tables::<DB>(&mut transaction, mapping, lacks_tenant).await? {
-                    outcome.add(tenant.clone(), dump);
-                }
+                dumps.extend(dump_mapped::<DB>(&mut open, mapping, lacks_tenant).await?);
             }
-            transaction.rollback().await?;
+            open.rollback().await?;
+            for dump in dumps {
+                outcome.add(tenant.clone(), dump);
+            }
         }
         Ok(outcome)
     }
 
-    fn add(&mut self, tenant: Option<String>, dump: TableDump) {
-        let TableDump {
-            table,
-            columns,
-            rows,
-        } = dump;
+    fn add(&mut self, tenant: Option<String>, (table, rows): TableDump) {
+        let Some(rows) = rows else {
+            return self.hidden.extend([table.name]);
+        };
         let row = |values: Vec<Option<Vec<u8>>>| {
-            Row::from_iter(
-                columns
-                    .iter()
-                    .zip(values)
-                    .filter_map(|(&name, value)| Some((name, text(&value?)))),
-            )
+            let cells = table.columns.iter().zip(values);
+            Row::from_iter(cells.filter_map(|(name, value)| Some((name.clone(), text(&value?)))))
         };
         let mut rows = Vec::from_iter(rows.into_iter().map(row));
         rows.sort();
-        let key = TableKey {
-            tenant,
-            name: table.to_string(),
-            columns,
-            ids: table.columns.ids.iter().map(String::as_str).collect(),
-            has_sequence: table.id_source.is_some(),
-        };
-        self.tables.insert(key, rows);
+        self.tables.insert(DumpedTable { tenant, ..table }, rows);
     }
 
-    pub(super) fn without(mut self, ignored: &BTreeSet<String>) -> Self {
-        self.tables
-            .retain(|table, _| !ignored.contains(&table.name));
+    /// A name without a schema applies to each schema, because tenants can have their own.
+    pub(super) fn without(mut self, left_out: &LeftOut) -> Self {
+        let has = |table: &DumpedTable, suffix: &str| {
+            let bare = table.name.rsplit('.').next().filter(|_| table.is_plain);
+            let mut names = bare.into_iter().chain([&*table.name]);
+            names.any(|name| left_out.contains_key(&format!("{name}{suffix}")))
+        };
+        self.tables.retain(|table, _| !has(table, ""));
         for (table, rows) in &mut self.tables {
             for row in rows {
-                row.retain(|column, _| !ignored.contains(&format!("{}.{column}", table.name)));
+                row.retain(|column, _| !has(table, &format!(".{column}")));
             }
         }
         self
     }
 
-    pub(super) fn rows(&self, table: &TableKey) -> &[Row] {
+    pub(super) fn rows(&self, table: &DumpedTable) -> &[Row] {
         self.tables.get(table).map_or(&[], Vec::as_slice)
     }
 
     pub(super) fn is_empty(&self) -> bool {
         self.observed.is_empty() && self.tables.values().all(Vec::is_empty)
+    }
+
+    /// Lists what is compared, and what is not.
+    pub(super) fn summary(&self, left_out: &LeftOut) -> String {
+        let (mut tables, mut left_out) = (BTreeSet::new(), left_out.clone());
+        for table in self.tables.keys() {
+            tables.insert(&table.name);
+            for id in table.ids.iter().filter(|_| table.has_sequence) {
+                left_out.insert(format!("{}.{id}", table.name), "sequence");
+            }
+        }
+        let hidden = self.hidden.iter().filter(|name| !tables.contains(name));
+        left_out.extend(hidden.map(|name| (name.clone(), "row-level security")));
+        let compared = tables.into_iter().chain(self.observed.keys());
+        let compared = Vec::from_iter(compared.map(|name| format!("`{name}`")));
+        let others = left_out
+            .iter()
+            .map(|(name, why)| format!(", `{name}` ({why})"));
+        format!(
+            "compared {}; left out versions, times, random ids{}",
+            compared.join(", "),
+            String::from_iter(others)
+        )
     }
 }
 

@@ -11,15 +11,17 @@ use tokio::time::timeout;
 use super::Exploration;
 use super::compare::Comparison;
 use super::faults::{self, Fault};
-use super::outcome::Outcome;
+use super::outcome::{LeftOut, Outcome};
+use super::remedy::remedy;
 use super::run::Run;
 use crate::error::error_text;
+use crate::handler::OnUnknown;
 
 const RUN_TIMEOUT: Duration = Duration::from_secs(300);
 
 const NO_HANDLER: &str = "no handler has run in the scenario, so there is nothing to explore; raise or deliver an event \
                           that has one, and start the app in the scenario's own task";
-const NO_RESULT: &str = "the scenario leaves no rows of aggregates, so there is nothing to compare; pass its result to \
+const NO_RESULT: &str = "the scenario leaves no rows, so there is nothing to compare; pass its result to \
                          `TestApp::observe`";
 const NEEDS_RESULT: &str = "check results after the last `handle_all`; where the scenario needs a result earlier, wait \
                             with `advance(Duration::ZERO)` instead, which lets each consumer catch up";
@@ -29,21 +31,25 @@ const VARIES: &str = "the result differs between equal runs; if the value is ran
 impl Exploration<'_> {
     pub(super) async fn search(&self) -> Result<usize, String> {
         let failed = |error| format!("the scenario fails without a fault: {error}");
-        let (plain, first) = self.run(None).await;
+        let mut left_out =
+            LeftOut::from_iter(self.ignored.iter().map(|name| (name.clone(), "ignored")));
+        let (plain, first) = self.run(None, &left_out).await;
         let first = first.map_err(failed)?;
         let all = faults::of(&plain, &self.ignored);
         if all.is_empty() {
             return Err(NO_HANDLER.to_owned());
         }
+        let second = self.run(None, &left_out).await.1.map_err(failed)?;
+        let comparison = Comparison::new(&first, &second);
+        left_out.extend(comparison.unstable(&first, &second));
+        let [first, second] = [first, second].map(|outcome| outcome.without(&left_out));
         if first.is_empty() {
             return Err(NO_RESULT.to_owned());
         }
-        let second = self.run(None).await.1.map_err(failed)?;
-        let comparison = Comparison::new(&first, &second);
+        note(&first.summary(&left_out));
         let varying = comparison.difference(&first, &second);
         // These are reported only if no fault gives a clearer story.
-        let mut unclear =
-            varying.map(|difference| format!("without a fault, {difference}\n{VARIES}"));
+        let mut unclear = varying.map(|found| format!("without a fault, {}\n{VARIES}", found.text));
         let mut untestable = None;
         let (total, mut tested) = (all.len(), 0);
         for fault in faults::select(all, self.max_faults, self.seed) {
@@ -51,7 +57,15 @@ impl Exploration<'_> {
             if unclear.is_some() && !matches!(fault, Fault::Hold { .. }) {
                 break;
             }
-            let (run, outcome) = self.run(Some(fault.clone())).await;
+            let rerun = async || {
+                let (run, mut outcome) = self.run(Some(fault.clone()), &left_out).await;
+                // The author of such a call accepts a second request.
+                if let (Some(OnUnknown::Repeat), Ok(outcome)) = (fault.on_unknown(), &mut outcome) {
+                    outcome.observed.clone_from(&first.observed);
+                }
+                (run, outcome)
+            };
+            let (run, outcome) = rerun().await;
             let story = fault.story(&run);
             let outcome = match outcome {
                 Ok(outcome) => outcome,
@@ -62,19 +76,18 @@ impl Exploration<'_> {
                     continue;
                 }
                 Err(error) => {
-                    return Err(format!(
-                        "if {story}, the scenario fails: {error}\n{}",
-                        fault.remedy()
-                    ));
+                    let remedy = remedy(&fault, &run, None);
+                    return Err(format!("if {story}, the scenario fails: {error}\n{remedy}"));
                 }
             };
             let differs = |plain| comparison.difference(plain, &outcome);
             if let Some(difference) = differs(&first).or_else(|| differs(&second)) {
-                let again = self.run(Some(fault.clone())).await.1;
+                let (again, text) = (rerun().await.1, &difference.text);
                 if again.is_ok_and(|again| comparison.difference(&outcome, &again).is_none()) {
-                    return Err(format!("if {story}, {difference}\n{}", fault.remedy()));
+                    let remedy = remedy(&fault, &run, Some(&difference));
+                    return Err(format!("if {story}, {text}\n{remedy}"));
                 }
-                unclear.get_or_insert(format!("if {story}, {difference}\n{VARIES}"));
+                unclear.get_or_insert(format!("if {story}, {text}\n{VARIES}"));
             } else if run.had_fault() {
                 tested += 1;
             } else {
@@ -98,11 +111,15 @@ impl Exploration<'_> {
         Ok(tested)
     }
 
-    async fn run(&self, fault: Option<Fault>) -> (Arc<Run>, Result<Outcome, String>) {
+    async fn run(
+        &self,
+        fault: Option<Fault>,
+        left_out: &LeftOut,
+    ) -> (Arc<Run>, Result<Outcome, String>) {
         let run = Arc::new(Run::new(fault));
         let scenario = run.scope((self.scenario)(Arc::clone(&run)));
         let outcome = match timeout(RUN_TIMEOUT, AssertUnwindSafe(scenario).catch_unwind()).await {
-            Ok(Ok(Ok(outcome))) => Ok(outcome.without(&self.ignored)),
+            Ok(Ok(Ok(outcome))) => Ok(outcome.without(left_out)),
             Ok(Ok(Err(error))) => Err(error_text::with_causes(&*error)),
             Ok(Err(panic)) => Err(error_text::of_panic(&*panic).to_owned()),
             Err(_) => Err(format!("it timed out after {RUN_TIMEOUT:?}")),

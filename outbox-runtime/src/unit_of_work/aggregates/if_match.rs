@@ -17,37 +17,57 @@ use crate::unit_of_work::work::UnitOfWork;
 pub struct IfMatch {
     /// `None` accepts each version.
     versions: Option<Vec<i64>>,
+    /// The versions in tags that a proxy has changed.
+    weak: Vec<i64>,
 }
+
+/// What Apache and Caddy append to the tag of a compressed response.
+const ENCODINGS: [&str; 3] = ["-gzip", "-br", "-zstd"];
 
 const BLANKS: [char; 2] = [' ', '\t'];
 
 impl IfMatch {
     /// Parses the value of the header `If-Match`: `*`, or a list of entity tags. Returns `None` if it is invalid.
     ///
-    /// As RFC 9110 requires, a weak tag such as `W/"7"` matches no version.
+    /// As RFC 9110 requires, a weak tag such as `W/"7"` matches no version, unless you call [`accept_weak`](Self::accept_weak).
     pub fn parse(header: &str) -> Option<Self> {
         if header.trim_matches(BLANKS) == "*" {
-            return Some(Self { versions: None });
+            return Some(None.into());
         }
-        let (mut versions, mut rest) = (Vec::new(), header);
+        let (mut strong, mut weak, mut rest) = (Vec::new(), Vec::new(), header);
         loop {
             rest = rest.trim_start_matches([' ', '\t', ',']);
             if rest.is_empty() {
-                return Some(Self {
-                    versions: Some(versions),
-                });
+                let versions = Some(strong);
+                return Some(Self { versions, weak });
             }
-            let weak = rest.strip_prefix("W/");
+            let marked = rest.strip_prefix("W/");
             // A tag can contain a comma.
-            let (tag, after) = weak.unwrap_or(rest).strip_prefix('"')?.split_once('"')?;
+            let (tag, after) = marked.unwrap_or(rest).strip_prefix('"')?.split_once('"')?;
             rest = after.trim_start_matches(BLANKS);
             if !rest.is_empty() && !rest.starts_with(',') {
                 return None;
             }
+            let encoded = ENCODINGS.iter().find_map(|end| tag.strip_suffix(end));
+            let tag = encoded.unwrap_or(tag);
             // Tags are compared as texts, so "07" is not version 7.
-            let is_version = |version: &i64| weak.is_none() && version.to_string() == tag;
-            versions.extend(tag.parse().ok().filter(is_version));
+            let version = tag.parse().ok().filter(|one: &i64| one.to_string() == tag);
+            match marked.or(encoded) {
+                Some(_) => weak.extend(version),
+                None => strong.extend(version),
+            }
         }
+    }
+
+    /// Also accepts a tag that a proxy has changed when it compressed the response: `W/"7"` or `"7-gzip"`.
+    ///
+    /// That is safe if your service has made the tag from the aggregate's version, which compression does not change.
+    #[must_use]
+    pub fn accept_weak(mut self) -> Self {
+        if let Some(versions) = &mut self.versions {
+            versions.append(&mut self.weak);
+        }
+        self
     }
 
     fn accepts(&self, version: i64) -> bool {
@@ -62,6 +82,7 @@ impl From<i64> for IfMatch {
     fn from(version: i64) -> Self {
         Self {
             versions: Some(vec![version]),
+            weak: Vec::new(),
         }
     }
 }
@@ -69,7 +90,10 @@ impl From<i64> for IfMatch {
 /// A request without the header accepts each version.
 impl From<Option<Self>> for IfMatch {
     fn from(header: Option<Self>) -> Self {
-        header.unwrap_or(Self { versions: None })
+        header.unwrap_or(Self {
+            versions: None,
+            weak: Vec::new(),
+        })
     }
 }
 
@@ -101,6 +125,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             version => Err(Error::VersionMismatch {
                 aggregate_type: A::TYPE,
                 version,
+                is_weak: seen.weak.contains(&version),
             }),
         }
     }
@@ -111,25 +136,36 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_list_accepts_only_the_versions_of_its_strong_tags() {
+    fn a_list_accepts_its_strong_tags_and_on_request_its_weak_ones() {
         let mut rng = fastrand::Rng::with_seed(9110);
         for _ in 0..1_000 {
-            let (mut header, mut strong) = (String::new(), Vec::new());
+            let (mut header, mut strong, mut all) = (String::new(), Vec::new(), Vec::new());
             for _ in 0..rng.usize(0..5) {
                 let version = rng.i64(0..12);
                 let shapes = [
-                    r#""N""#, r#"W/"N""#, r#""0N""#, r#""+N""#, r#""N,N""#, r#""*""#,
+                    r#""N""#,
+                    r#"W/"N""#,
+                    r#""N-gzip""#,
+                    r#""N-old""#,
+                    r#""0N""#,
+                    r#""+N""#,
+                    r#""N,N""#,
+                    r#""*""#,
                 ];
                 let shape = rng.usize(0..shapes.len());
                 strong.extend((shape == 0).then_some(version));
+                all.extend((shape < 3).then_some(version));
                 header += &shapes[shape].replace('N', &version.to_string());
                 header += rng.choice([",", " ,\t", ", ,"]).unwrap();
             }
             let parsed = IfMatch::parse(header.trim_end_matches(',')).unwrap();
             for version in 0..12 {
                 assert_eq!(
-                    parsed.accepts(version),
-                    strong.contains(&version),
+                    (
+                        parsed.accepts(version),
+                        parsed.clone().accept_weak().accepts(version)
+                    ),
+                    (strong.contains(&version), all.contains(&version)),
                     "{header}"
                 );
             }

@@ -36,7 +36,11 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// # Errors
     /// The errors of [`raise`](Self::raise). If the business key is already stored or scheduled, a later
     /// operation or the commit returns [`Error::DuplicateEvent`], unless this unit of work has cancelled the key.
-    pub fn raise_at<E: DomainEvent>(&mut self, event: E, at: OffsetDateTime) -> Result<(), Error> {
+    // For another type of time, rustc shows the line with the name. A generic argument would break calls with `.into()`.
+    #[rustfmt::skip]
+    pub fn raise_at<E: DomainEvent>( // for chrono, jiff or `SystemTime`, call `raise_at_time`
+        &mut self, event: E, at: OffsetDateTime,
+    ) -> Result<(), Error> {
         self.schedule(&event, due_at(&self.outbox.inner, at))
     }
 
@@ -59,10 +63,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///
     /// # Cancel safety
     /// See [`UnitOfWork`].
-    pub async fn reschedule_at<E: DomainEvent>(
-        &mut self,
-        event: E,
-        at: OffsetDateTime,
+    #[rustfmt::skip]
+    pub async fn reschedule_at<E: DomainEvent>( // for chrono, jiff or `SystemTime`, call `reschedule_at_time`
+        &mut self, event: E, at: OffsetDateTime,
     ) -> Result<bool, Error> {
         let is_replaced = self.cancel_scheduled_event(&event).await?;
         self.raise_at(event, at)?;

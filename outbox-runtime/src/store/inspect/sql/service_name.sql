@@ -1,13 +1,7 @@
--- Returns the consumer group, which is named after its service by default, or else the producer of the newest event.
+-- Returns the consumer group, which is named after its service by default, and the producer of the newest event.
 
 -- on postgres, sqlite
-SELECT coalesce(
-    (SELECT consumer_group FROM inbox_group),
-    (SELECT CAST(producer AS text) FROM outbox_message ORDER BY id DESC LIMIT 1)
-)
+SELECT (SELECT consumer_group FROM inbox_group), (SELECT CAST(producer AS text) FROM outbox_message ORDER BY id DESC LIMIT 1)
 
 -- on mysql
-SELECT coalesce(
-    (SELECT consumer_group FROM inbox_group),
-    (SELECT producer FROM outbox_message ORDER BY id DESC LIMIT 1)
-)
+SELECT (SELECT consumer_group FROM inbox_group), (SELECT producer FROM outbox_message ORDER BY id DESC LIMIT 1)

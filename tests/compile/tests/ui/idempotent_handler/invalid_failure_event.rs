@@ -54,4 +54,22 @@ async fn stream(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> R
     Ok(())
 }
 
+async fn later(_: Envelope<Ordered>) -> Failed {
+    Failed {}
+}
+
+fn with_state(_: Envelope<Ordered>, _: State<i64>) -> Failed {
+    Failed {}
+}
+
+#[idempotent_handler(key = "{message_id}", final_failure = later)]
+async fn asynchronous(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
+#[idempotent_handler(key = "{message_id}", final_failure = with_state)]
+async fn two_arguments(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
 fn main() {}

@@ -1,0 +1,149 @@
+//! Each argument of an attribute is described, or listed as harmless.
+
+use std::collections::BTreeSet;
+
+use crate::changes::DANGEROUS;
+
+/// `cargo xtask test` fails if an argument is missing here.
+const RELEASED: &str = include_str!("../../../tests/released/lists/attributes.txt");
+
+/// An attribute, its argument, and a release of a pair in `DANGEROUS` that differs in it. An entity's fields have the
+/// arguments of an aggregate's.
+const DESCRIBED: &[(&str, &str, &str)] = &[
+    ("aggregate", "archive", "order_archive"),
+    ("aggregate", "children", "notes_one"),
+    ("aggregate", "column", "order_version"),
+    ("aggregate", "discriminator", "shared_value"),
+    ("aggregate", "embed", "price_prefix"),
+    ("aggregate", "events", "order_split"),
+    ("aggregate", "first_position", "notes_from_one"),
+    ("aggregate", "generated", "order_generated"),
+    ("aggregate", "id", "order_key"),
+    ("aggregate", "json", "order_json"),
+    ("aggregate", "order_by", "notes_sorted"),
+    ("aggregate", "parent", "notes_parent"),
+    ("aggregate", "position", "notes_position"),
+    ("aggregate", "prefix", "price_prefix"),
+    ("aggregate", "read_only", "order_read_only"),
+    ("aggregate", "references", "notes_references"),
+    ("aggregate", "rename_all", "order_case"),
+    ("aggregate", "root", "order_version"),
+    ("aggregate", "sequence", "order_sequence"),
+    ("aggregate", "skip", "order_skipped"),
+    ("aggregate", "table", "order_table"),
+    ("aggregate", "type_name", "order_type"),
+    ("domain_event", "key", "other_key"),
+    ("domain_event", "name", "event_name"),
+    ("domain_event", "upcast_from", "no_upcast"),
+    ("domain_event", "version", "no_upcast"),
+    ("external_call", "name", "call_name"),
+    ("external_call", "on_unknown", "call_once"),
+    ("idempotent_handler", "after", "call"),
+    ("idempotent_handler", "consumer", "other_consumer"),
+    ("idempotent_handler", "gap", "stream_gaps"),
+    ("idempotent_handler", "key", "key_text"),
+    ("idempotent_handler", "number", "stream_gaps"),
+    ("idempotent_handler", "of", "stream_of"),
+    ("idempotent_handler", "renamed_from", "merged"),
+    ("idempotent_handler", "sequence", "stream"),
+    ("idempotent_handler", "start", "call_history"),
+    ("idempotent_handler", "versions", "v2_only"),
+    ("saga", "after_end", "flow_late"),
+    ("saga", "consumer", "flow_name"),
+    ("saga", "correlate", "flow_id"),
+    ("saga", "upcast_from", "parts_v2_shared"),
+    ("saga", "version", "flow_no_upcast"),
+    ("timeout", "renamed_from", "timeout_pinned"),
+    ("value_object", "rename", "labels_renamed"),
+    ("value_object", "rename_all", "labels_case"),
+    ("value_object", "stored_as", "numbers_moved"),
+];
+
+/// An attribute, its other arguments, and why they need no rule of their own.
+const OTHERS: &[(&str, &str, &str)] = &[
+    (
+        "aggregate",
+        "crate require_event stored_copy unique",
+        "they change only the code",
+    ),
+    ("aggregate", "persistence", "the user's SQL is unknown"),
+    (
+        "domain_event",
+        "crate serde",
+        "the fields come from each `Deserialize`",
+    ),
+    (
+        "domain_event",
+        "unique_across_tenants",
+        "`changes_of_the_app_are_judged` has its rule",
+    ),
+    (
+        "external_call",
+        "concurrency crate rate_limit timeout",
+        "they decide only when a request runs",
+    ),
+    ("external_call", "handler", "it is described as a handler"),
+    (
+        "idempotent_handler",
+        "crate grouped shared_key timeout",
+        "they change no stored key",
+    ),
+    (
+        "idempotent_handler",
+        "expires_after failure_event final_failure first late",
+        "they decide only about future messages",
+    ),
+    (
+        "idempotent_handler",
+        "unique_across_tenants without_tenant",
+        "`changes_of_the_app_are_judged` has their rules",
+    ),
+    (
+        "saga",
+        "crate events overdue_after restartable wait_for_start without_start",
+        "they decide only about future messages",
+    ),
+    (
+        "saga",
+        "id",
+        "the id of a sample is described, with `correlate`",
+    ),
+    (
+        "saga",
+        "unique_across_tenants without_tenant",
+        "they have the rules of a handler",
+    ),
+    (
+        "value_object",
+        "children column crate embed id json prefix",
+        "they are described in the tables of the aggregate",
+    ),
+];
+
+#[test]
+fn each_argument_is_described_or_listed_as_harmless() {
+    let released = BTreeSet::from_iter(RELEASED.lines().filter_map(|line| {
+        let attribute = line.strip_prefix("#[")?.split([']', '(']).next()?;
+        let attribute = if attribute == "entity" {
+            "aggregate"
+        } else {
+            attribute
+        };
+        Some((attribute, line.rsplit(' ').next()?))
+    }));
+    let mut listed = BTreeSet::new();
+    for &(attribute, argument, release) in DESCRIBED {
+        let is_refused = DANGEROUS
+            .iter()
+            .any(|pair| [pair.0, pair.1].contains(&release));
+        assert!(is_refused, "no dangerous change has `{release}`");
+        listed.insert((attribute, argument));
+    }
+    for &(attribute, arguments, _) in OTHERS {
+        listed.extend(arguments.split(' ').map(|one| (attribute, one)));
+    }
+    assert_eq!(
+        Vec::from_iter(released.symmetric_difference(&listed)),
+        [&("", ""); 0]
+    );
+}

@@ -14,7 +14,7 @@ spec:
       terminationGracePeriodSeconds: 30
       containers:
         - name: relay
-          image: registry.example/outbox:0.1.22
+          image: registry.example/outbox:0.1.23
           envFrom:
             # With the keys OUTBOX_DATABASE and OUTBOX_BROKER.
             - secretRef: { name: outbox-relay }

@@ -57,5 +57,8 @@ pub const ASYNCAPI: &str = "OUTBOX_TEST_ASYNCAPI";
 /// `postgres-14/native/bin/postgres`.
 pub const POSTGRES_VERSIONS: &str = "OUTBOX_TEST_POSTGRES_VERSIONS";
 
+/// Environment variable with the jar that starts Apicurio Registry.
+pub const REGISTRY: &str = "OUTBOX_TEST_REGISTRY";
+
 /// Environment variable with the Python environment that contains the jars of Debezium's engine.
 pub const DEBEZIUM: &str = "OUTBOX_TEST_DEBEZIUM";

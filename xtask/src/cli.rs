@@ -39,6 +39,8 @@ pub(crate) enum Task {
     Demo(DemoOptions),
     /// Starts test servers and runs a command with their addresses, or waits for Ctrl-C
     Servers(ServersOptions),
+    /// Tries the newest patch of sqlx, and raises the pin of sqlx-core if the tests pass
+    Sqlx,
     /// Copies the example shop into a new project, as the start of your own service
     New {
         /// A new folder outside of the repository, such as ../my-shop

@@ -47,6 +47,7 @@ fn run(task: Task) -> anyhow::Result<bool> {
         Task::Bench(options) => steps::bench::run(&workspace, &options),
         Task::Demo(options) => steps::demo::run(&workspace, &options),
         Task::New { folder } => steps::new::run(&workspace, &folder),
+        Task::Sqlx => steps::sqlx::run(&workspace),
         Task::Servers(options) => steps::servers::run(&workspace, &options),
     }
 }

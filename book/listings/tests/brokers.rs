@@ -116,6 +116,32 @@ fn doors(stream: &str) -> ForeignTopic {
 }
 // ANCHOR_END: foreign
 
+// ANCHOR: confluent
+fn without_prefix(body: &[u8]) -> Result<&str, Box<dyn Error + Send + Sync>> {
+    match body {
+        [0, _, _, _, _, json @ ..] => Ok(std::str::from_utf8(json)?),
+        _ => Err("the message lacks Confluent's prefix".into()),
+    }
+}
+// ANCHOR_END: confluent
+
+#[test]
+fn the_prefix_of_a_schema_registry_is_removed() {
+    let _ = ForeignTopic::mapped("doors", |raw| {
+        Ok(Some(ForeignEvent::new(
+            "DoorOpened",
+            without_prefix(&raw.body)?,
+        )))
+    });
+    for (id, json) in [(1_u32, r#"{"door":17}"#), (0x7b00_ff22, r#"{"door":18}"#)] {
+        let body = [&[0][..], &id.to_be_bytes(), json.as_bytes()].concat();
+        assert_eq!(without_prefix(&body).unwrap(), json);
+    }
+    for body in [&br#"{"door":17}"#[..], &[0, 0, 1], &[]] {
+        assert!(without_prefix(body).is_err());
+    }
+}
+
 #[tokio::test]
 #[ignore = "needs NATS and PostgreSQL"]
 async fn an_app_relays_and_handles_through_nats() -> Result<(), Box<dyn Error>> {

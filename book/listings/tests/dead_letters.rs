@@ -141,6 +141,53 @@ async fn dead_letters_are_requeued_and_discarded() -> TestResult {
     Ok(())
 }
 
+/// Takes only the lamps that are switched on.
+struct HalfWall;
+
+#[async_trait::async_trait]
+impl Publisher for HalfWall {
+    async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
+        let result = |one: &Message| match one.payload.contains("true") {
+            true => Ok(()),
+            false => Err(PublishError::permanent("no such topic: lamps")),
+        };
+        messages.iter().map(result).collect()
+    }
+}
+
+/// All three requeues fail, then two of three succeed, and the last message is discarded.
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn the_share_of_successful_requeues_is_counted() -> TestResult {
+    let outbox = house().await?;
+    let dead_letters = outbox.dead_letters();
+    let share = async || {
+        let query = sqlx::query_as::<_, (String, f64)>(include_str!("../sql/requeue_success.sql"));
+        Ok::<_, sqlx::Error>(query.fetch_optional(outbox.pool()).await?.map(|row| row.1))
+    };
+    assert_eq!(share().await?, None);
+    let app = || App::new(outbox.clone()).without_consumers();
+    for (app, dead, expected) in [
+        (app().publisher(Wall), 3, 0.0),
+        (app().publisher(HalfWall), 1, 2.0 / 6.0),
+    ] {
+        retry_lamps(&dead_letters).await?;
+        let running = app.start().await?;
+        eventually!(
+            dead_letters.count(&ParkedFilter::new()).await? == dead
+                && share().await? == Some(expected)
+        );
+        running.shutdown().await?;
+    }
+    assert_eq!(give_up(&dead_letters).await?, 1);
+    assert_eq!(share().await?, Some(2.0 / 6.0));
+    sqlx::raw_sql("UPDATE outbox_operator_note SET noted_at = now() - interval '31 days'")
+        .execute(outbox.pool())
+        .await?;
+    assert_eq!(share().await?, None);
+    Ok(())
+}
+
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn a_removed_consumer_is_forgotten() -> TestResult {

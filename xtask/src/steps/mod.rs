@@ -7,6 +7,7 @@ pub(crate) mod demo;
 pub(crate) mod faults;
 pub(crate) mod new;
 pub(crate) mod servers;
+pub(crate) mod sqlx;
 pub(crate) mod test;
 
 use std::process::Command;

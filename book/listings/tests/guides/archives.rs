@@ -1,5 +1,15 @@
-//! The listing that limits the lifetime of archives.
+//! The listings that limit the lifetime of archives.
 
+use std::ops::RangeInclusive;
+use std::process::Command;
+use std::time::Duration;
+
+use outbox_runtime::Message;
+use outbox_runtime::broker::{PublishError, Publisher};
+use outbox_runtime::prelude::*;
+use outbox_runtime::retention::{Keep, Retention};
+use outbox_servers::{Kind, command};
+use outbox_test_support::{eventually, postgres_url};
 use sqlx::AssertSqlSafe;
 
 use crate::{TestResult, outbox};
@@ -35,5 +45,98 @@ async fn each_archive_keeps_its_rows_for_a_year() -> TestResult {
         let purge = sqlx::raw_sql(include_str!("../../sql/purge_archives.sql"));
         assert_eq!(purge.execute(pool).await?.rows_affected(), 1, "{table}");
     }
+    Ok(())
+}
+
+#[domain_event(version = 1)]
+struct Archived {
+    order: i64,
+}
+
+/// Accepts each event.
+struct Sink;
+
+#[async_trait::async_trait]
+impl Publisher for Sink {
+    async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
+        messages.iter().map(|_| Ok(())).collect()
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
+async fn a_part_is_dumped_dropped_and_restored_while_retention_runs() -> TestResult {
+    let outbox = outbox().await?;
+    outbox.migrate().await?;
+    let (pool, folder) = (outbox.pool(), tempfile::tempdir()?);
+    let schema: String = sqlx::query_scalar("SELECT current_schema()::text")
+        .fetch_one(pool)
+        .await?;
+    let programs = Kind::Postgres.program()?.canonicalize()?.with_file_name("");
+    let shell = |script: &str| {
+        let mut bash = Command::new("bash");
+        bash.args(["-c", &format!("PATH={programs:?}:$PATH; {script}")])
+            .current_dir(&folder);
+        bash.env("DATABASE_URL", postgres_url())
+            .env("PART", "event_archive_1");
+        bash.env("PGOPTIONS", format!("-c search_path={schema}"));
+        command::capture(bash.env("SQL", concat!(env!("CARGO_MANIFEST_DIR"), "/sql")))
+    };
+    let add_part = |number: i64| {
+        let (from, to) = (number * 10 - 9, number * 10 + 1);
+        let variables = format!("-v part=event_archive_{number} -v from={from} -v to={to}");
+        shell(&format!(
+            r#"psql "$DATABASE_URL" {variables} -f "$SQL/add_archive_part.sql""#
+        ))
+    };
+    let raise = async |orders: RangeInclusive<i64>| {
+        for order in orders {
+            let context = MessageContext::new().correlation_id(format!("order-{order}"));
+            let mut uow = outbox.begin(context).await?;
+            uow.raise(Archived { order })?;
+            uow.commit().await?;
+        }
+        Ok::<_, Error>(())
+    };
+    let parts = async || {
+        let sql = "SELECT tableoid::regclass || ' ' || count(*) FROM outbox_message_archive GROUP BY tableoid ORDER BY 1";
+        sqlx::query_scalar::<_, String>(sql).fetch_all(pool).await
+    };
+    let soon = Duration::from_millis(50);
+    let retention = Retention::new()
+        .outbox(Keep::for_age(soon))
+        .archive()
+        .interval(soon);
+    let app = App::new(outbox.clone()).publisher(Sink).without_consumers();
+    let running = app.retention(retention).start().await?;
+    raise(1..=5).await?;
+    eventually!(parts().await? == ["outbox_message_archive 5"]);
+
+    shell(r#"psql "$DATABASE_URL" -v ON_ERROR_STOP=1 -f "$SQL/partition_archive.sql""#)?;
+    raise(6..=12).await?;
+    add_part(1)?;
+    add_part(2)?;
+    // As after a restore, the archive has the id of a later event, which therefore gets a negative one.
+    let taken = "INSERT INTO outbox_message_archive (id, message_id, event_type, schema_version, occurred_at, payload)
+                 VALUES (13, gen_random_uuid(), 'Old', 1, now(), '{}')";
+    sqlx::raw_sql(taken).execute(pool).await?;
+    raise(13..=15).await?;
+    eventually!(
+        parts().await?
+            == [
+                "event_archive_1 10",
+                "event_archive_2 5",
+                "event_archive_default 1"
+            ]
+    );
+
+    raise(16..=22).await?;
+    shell(include_str!("../../sql/dump_archive_part.sh"))?;
+    eventually!(parts().await? == ["event_archive_2 10", "event_archive_default 3"]);
+    assert!(shell(include_str!("../../sql/dump_archive_part.sh")).is_err());
+    let found = shell(include_str!("../../sql/restore_archive_part.sh"))?;
+    assert_eq!(found.trim(), r#"Archived|{"order":7}"#);
+    outbox.migrate().await?;
+    running.shutdown().await?;
     Ok(())
 }

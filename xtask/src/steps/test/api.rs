@@ -54,7 +54,9 @@ pub(super) fn compare(workspace: &Workspace, packages: &[&str], extends: bool) -
     let metadata: Metadata =
         serde_json::from_str(&process::capture(workspace.cargo().args(arguments))?)?;
     let (mut count, mut errors) = (0, Vec::new());
-    for package in metadata.packages.iter().filter(|one| one.publish.is_none()) {
+    let is_library = |one: &Package| one.manifest_path.with_file_name("src/lib.rs").is_file();
+    let public = metadata.packages.iter().filter(|one| one.publish.is_none());
+    for package in public.filter(|one| is_library(one)) {
         let mut items = manifest_items(package)?;
         items.extend(
             list(workspace, package, &recorder)?

@@ -6,7 +6,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::Result;
-use outbox_servers::{ASYNCAPI, DEBEZIUM, Kind, POSTGRES_VERSIONS, PYTHON, Server, command};
+use outbox_servers::{
+    ASYNCAPI, DEBEZIUM, Kind, POSTGRES_VERSIONS, PYTHON, REGISTRY, Server, command,
+};
 
 use super::Part;
 use crate::cli::{Policy, TestOptions};
@@ -88,7 +90,7 @@ struct Listed {
     parts: &'static [Part],
 }
 
-const LISTED: [Listed; 4] = [
+const LISTED: [Listed; 5] = [
     Listed {
         folder: "asyncapi",
         list: "tests/asyncapi/package-lock.json",
@@ -112,6 +114,14 @@ const LISTED: [Listed; 4] = [
         variable: (DEBEZIUM, ""),
         tests: "test(/^debezium::/)",
         parts: &[Part::Brokers],
+    },
+    Listed {
+        folder: "registry",
+        list: "tests/registry/pom.xml",
+        install: install_registry,
+        variable: (REGISTRY, "apicurio-registry-app-2.3.1.Final-runner.jar"),
+        tests: "test(/^apicurio::/)",
+        parts: &[Part::Core],
     },
     Listed {
         folder: "postgres",
@@ -340,6 +350,16 @@ fn pgbouncer_keeps_statements() -> bool {
 fn install_python(folder: &Path, list: &Path) -> Result<()> {
     let arguments = ["--require-hashes", "--requirement"].map(OsStr::new);
     install::with_pip(folder, &[&arguments[..], &[list.as_os_str()]].concat())
+}
+
+fn install_registry(folder: &Path, list: &Path) -> Result<()> {
+    let _none = fs::remove_dir_all(folder);
+    install::with_maven(folder, list)?;
+    for archive in folder.read_dir()?.collect::<Vec<_>>() {
+        let mut tar = Command::new("tar");
+        process::capture(tar.arg("-xf").arg(archive?.path()).current_dir(folder))?;
+    }
+    Ok(())
 }
 
 fn install_postgres(folder: &Path, list: &Path) -> Result<()> {

@@ -14,13 +14,14 @@ use crate::tidy::list_files;
 use crate::workspace::Workspace;
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-const PACKAGES: [&str; 6] = [
+const PACKAGES: [&str; 7] = [
     "outbox-macros",
     "outbox-runtime",
     "outbox-console",
     "outbox-cli",
     "outbox-personal-data",
     "outbox-contracts",
+    "outbox-registry",
 ];
 
 /// The releases, each with the changes to its examples and listings that `UPGRADING.md` requires.

@@ -1,0 +1,2 @@
+pg_restore "$PART.dump" --dbname "$DATABASE_URL" --no-owner --single-transaction &&
+psql "$DATABASE_URL" -Atc "SELECT event_type, payload FROM $PART WHERE correlation_id = 'order-7'"

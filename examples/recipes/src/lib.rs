@@ -1,0 +1,4 @@
+//! Two files to copy into a service.
+
+pub mod error_tracker;
+pub mod webhook;

@@ -67,12 +67,15 @@ pub(crate) fn tables(answers: &[Answer]) -> String {
 
 /// The table of the README.
 pub(crate) fn headlines(all: &[Comparison]) -> String {
-    let mut table = "| what | compared with | ratio |\n|---|---|---|".to_owned();
-    let lines = ROWS.lines().filter(|line| line.starts_with('+'));
-    for row in lines.filter_map(|line| select(all, line)) {
+    let mut table = "| what | conditions | compared with | ratio |\n|---|---|---|---|".to_owned();
+    let marked = |line: &'static str| {
+        let (conditions, _) = line.strip_prefix('+')?.split_once('|')?;
+        Some((conditions.trim(), select(all, line)?))
+    };
+    for (conditions, row) in ROWS.lines().filter_map(marked) {
         let _ = write!(
             table,
-            "\n| {} | {} | {:.2} |",
+            "\n| {} | {conditions} | {} | {:.2} |",
             row.what, row.against, row.ratio
         );
     }

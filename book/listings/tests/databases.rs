@@ -6,7 +6,6 @@ use std::path::Path;
 use book_listings::{SqliteFile, postgres};
 use outbox_runtime::Error;
 use outbox_runtime::app::App;
-use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
@@ -166,8 +165,7 @@ async fn switches(pool: &PgPool) -> Result<i64, sqlx::Error> {
 #[ignore = "needs PostgreSQL"]
 async fn a_renamed_service_keeps_its_group() -> Result<(), Box<dyn StdError>> {
     let pool = postgres("databases", "CREATE TABLE switches (id SERIAL)").await;
-    let app_of =
-        |outbox: &Outbox<Postgres>| App::new(outbox.clone()).broker(DatabaseBroker::new(outbox));
+    let app_of = |outbox: &Outbox<Postgres>| App::new(outbox.clone()).database_broker();
     let old = Outbox::new("orders", pool.clone());
     old.migrate().await?;
     let running = app_of(&old).start().await?;
@@ -189,7 +187,7 @@ async fn a_renamed_service_keeps_its_group() -> Result<(), Box<dyn StdError>> {
     let outbox = Outbox::new("ordering", pool); // its name was "orders"
     outbox.migrate().await?;
     let app = App::new(outbox.clone())
-        .broker(DatabaseBroker::new(&outbox))
+        .database_broker()
         .consumer_options(ConsumerOptions::new().group("orders"));
     // ANCHOR_END: rename
     let running = app.start().await?;

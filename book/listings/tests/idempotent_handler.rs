@@ -2,7 +2,6 @@
 
 use book_listings::postgres;
 use outbox_runtime::Error;
-use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use sqlx::Postgres;
@@ -184,7 +183,7 @@ async fn each_handler_has_its_effect_once() -> Result<(), Box<dyn std::error::Er
 
     // ANCHOR: app_state
     let app = App::new(outbox.clone())
-        .broker(DatabaseBroker::new(&outbox))
+        .database_broker()
         .state(Limits { per_order: 10 });
     // ANCHOR_END: app_state
     let running = app.start().await?;

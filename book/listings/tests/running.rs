@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use book_listings::postgres;
 use outbox_runtime::Message;
-use outbox_runtime::broker::{PublishError, Publisher, publish_in_lanes};
+use outbox_runtime::broker::{DatabaseBroker, PublishError, Publisher, publish_in_lanes};
 use outbox_runtime::inbox::{ConsumerOptions, OnUnhandled};
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::RelayOptions;
@@ -34,11 +34,11 @@ async fn count_lamps(
 }
 
 // ANCHOR: service
-use outbox_runtime::{app::AppError, broker::DatabaseBroker};
+use outbox_runtime::app::AppError;
 
 async fn serve(outbox: Outbox<Postgres>, seen: Seen) -> Result<(), AppError> {
     App::new(outbox.clone())
-        .broker(DatabaseBroker::new(&outbox))
+        .database_broker()
         .state(seen)
         .run()
         .await
@@ -65,7 +65,7 @@ async fn house() -> Result<Outbox<Postgres>, Error> {
 async fn a_missing_state_is_reported_with_its_location() -> Result<(), Error> {
     let outbox = house().await?;
     let answer = App::new(outbox.clone())
-        .broker(DatabaseBroker::new(&outbox))
+        .database_broker()
         .run() // `.state(Seen::default())` was forgotten
         .await;
     let Err(AppError::Startup(problems)) = answer else {
@@ -97,7 +97,7 @@ async fn options_are_set_on_the_app() -> Result<(), Box<dyn std::error::Error>> 
     // ANCHOR: options
     let patient = RetryPolicy::new().max_age(Duration::from_secs(3 * 24 * 3600));
     let app = App::new(outbox.clone())
-        .broker(DatabaseBroker::new(&outbox))
+        .database_broker()
         .state(Seen::default())
         .relay_options(RelayOptions::default().lease(Duration::from_secs(30)))
         .consumer_options(
@@ -204,7 +204,7 @@ async fn a_worker_handles_the_events_of_a_web_process() -> Result<(), Box<dyn st
     let outbox = house().await?;
     let seen = Seen::default();
     // ANCHOR: web_and_worker
-    let app = || App::new(outbox.clone()).broker(DatabaseBroker::new(&outbox));
+    let app = || App::new(outbox.clone()).database_broker();
     let web = app().without_consumers();
     let worker = app().state(seen.clone());
     // ANCHOR_END: web_and_worker

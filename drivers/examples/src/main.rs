@@ -3,7 +3,7 @@
 use driver_examples::entities::{invoice, order};
 
 // ANCHOR: service
-use outbox_runtime::{broker::DatabaseBroker, prelude::*};
+use outbox_runtime::prelude::*;
 use outbox_sea_orm::Result;
 use sea_orm::{ActiveModelTrait, Database, Set, TransactionTrait, sqlx::Postgres};
 
@@ -35,7 +35,7 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
     let events = events.raise_for("Order", id, version, OrderPlaced { id });
     outbox_sea_orm::commit(&outbox, transaction, events.build()?).await?;
 
-    let app = App::new(outbox.clone()).broker(DatabaseBroker::new(&outbox));
+    let app = App::new(outbox.clone()).database_broker();
     Ok(app.run().await?)
 }
 // ANCHOR_END: service

@@ -1,6 +1,5 @@
 //! Places an order. A handler receives its event and confirms the order.
 
-use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::prelude::*;
 use sqlx::{Sqlite, SqlitePool};
 
@@ -64,7 +63,6 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
     }
 
     // Reads the event from the outbox and runs the handler, until Ctrl-C.
-    let broker = DatabaseBroker::new(&outbox);
-    App::new(outbox).broker(broker).run().await?;
+    App::new(outbox).database_broker().run().await?;
     Ok(())
 }

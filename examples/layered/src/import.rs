@@ -31,7 +31,6 @@ pub async fn start_import(outbox: &Outbox<Postgres>, club: String) -> Result<i64
 #[external_call(name = "import", on_unknown = repeat, timeout = "30m", concurrency = 4)]
 async fn download(
     event: &ImportWanted,
-    _: &Call,
     State(pool): State<PgPool>,
 ) -> Result<Vec<String>, CallError> {
     let started = set_status(&pool, event.import, "running").await;

@@ -37,7 +37,7 @@ pub async fn sign_up(outbox: &Outbox<Postgres>, context: MessageContext) -> Resu
 
 // ANCHOR: handle
 #[idempotent_handler(consumer = "trials.end", key = "{message_id}")]
-async fn end_trial(event: Envelope<TrialEnded>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+async fn end_trial(event: &TrialEnded, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     let id = event.member;
     sqlx::query!("UPDATE members SET trial_ends = NULL WHERE id = $1", id)
         .execute(uow.connection().await?)
@@ -47,12 +47,8 @@ async fn end_trial(event: Envelope<TrialEnded>, uow: &mut UnitOfWork<'_, Postgre
 // ANCHOR_END: handle
 
 // ANCHOR: call
-#[external_call(name = "mail.welcome", on_unknown = repeat, timeout = "1m", handler(key = "{message_id}"))]
-async fn welcome(
-    event: &SignedUp,
-    _: &Call,
-    State(mailer): State<Mailer>,
-) -> Result<(), CallError> {
+#[external_call(name = "mail.welcome", on_unknown = repeat, timeout = "1m", handler)]
+async fn welcome(event: &SignedUp, State(mailer): State<Mailer>) -> Result<(), CallError> {
     let sent = mailer.welcome(event.member).await;
     sent.map_err(CallError::unknown)
 }

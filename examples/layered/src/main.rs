@@ -4,7 +4,6 @@ use actix_web::HttpServer;
 use actix_web::web::Data;
 use anyhow::{Context, bail};
 use layered::jobs::{Mailer, move_jobs};
-use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::prelude::*;
 use sqlx::PgPool;
 
@@ -14,7 +13,9 @@ async fn main() -> anyhow::Result<()> {
     let pool = PgPool::connect(&var("DATABASE_URL").context("set DATABASE_URL")?).await?;
     sqlx::migrate!().run(&pool).await?;
     // ANCHOR: outbox
-    let outbox = Outbox::new("club", pool.clone());
+    let outbox = Outbox::builder("club", pool.clone())
+        .schema("messaging")
+        .build()?;
     outbox.migrate().await?;
     // ANCHOR_END: outbox
     let has_worker = match std::env::args().nth(1).as_deref() {
@@ -34,7 +35,7 @@ async fn main() -> anyhow::Result<()> {
     let server = HttpServer::new(web).bind(var("WEB").unwrap_or("127.0.0.1:3000".into()))?;
     let server = tokio::spawn(server.run());
     if has_worker {
-        let app = App::new(outbox.clone()).broker(DatabaseBroker::new(&outbox));
+        let app = App::new(outbox.clone()).database_broker();
         app.state(Mailer).state(pool).run().await?; // until Ctrl-C or SIGTERM
     }
     server.await??;

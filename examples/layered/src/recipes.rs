@@ -114,7 +114,7 @@ pub async fn start_campaign(outbox: &Outbox<Postgres>, members: &[i64]) -> Resul
 }
 
 #[external_call(name = "invitation", on_unknown = repeat)]
-async fn invite(event: &InvitationDue, _: &Call) -> Result<(), CallError> {
+async fn invite(event: &InvitationDue) -> Result<(), CallError> {
     // Stands for a mail server that rejects some addresses.
     match event.member {
         ..0 => Err(CallError::permanent("no such mailbox")),

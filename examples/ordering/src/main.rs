@@ -6,7 +6,6 @@ mod service;
 
 use std::time::Duration;
 
-use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::prelude::*;
 use sqlx::Sqlite;
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePool};
@@ -37,7 +36,7 @@ async fn main() -> Result<(), Failure> {
     outbox.migrate().await?;
 
     // Compares the aggregates with the tables, and runs the relay and the handler.
-    let app = App::new(outbox.clone()).broker(DatabaseBroker::new(&outbox));
+    let app = App::new(outbox.clone()).database_broker();
     let app = app.start().await?;
     let result = run_requests(&outbox).await;
     app.shutdown().await?;

@@ -1,6 +1,6 @@
 use outbox_runtime::prelude::*;
-use sqlx::Postgres;
 
+use crate::db::Uow;
 use crate::order::{OrderId, OrderPaid};
 
 #[domain_event(version = 1, name = "shop.invoice-issued")]
@@ -18,7 +18,7 @@ pub struct Invoice {
 }
 
 #[idempotent_handler(consumer = "billing.issue", key = "{event.order_id}")]
-async fn issue(event: Envelope<OrderPaid>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+async fn issue(event: &OrderPaid, uow: &mut Uow<'_>) -> Result<()> {
     let (order_id, cents) = (event.order_id, event.cents);
     let mut invoice = Invoice {
         order_id,

@@ -1,4 +1,5 @@
 pub mod billing;
+pub mod db;
 pub mod mail;
 pub mod nightly;
 pub mod order;
@@ -9,9 +10,8 @@ use std::time::Duration;
 
 use outbox_runtime::prelude::*;
 use outbox_runtime::recurring::Cron;
-use sqlx::Postgres;
 
-pub fn app(outbox: &Outbox<Postgres>) -> anyhow::Result<App<Postgres>> {
+pub fn app(outbox: &db::Outbox) -> anyhow::Result<App<sqlx::Postgres>> {
     let seconds = std::env::var("SECONDS_TO_PAY").map_or(Ok(3600), |text| text.parse())?;
     let each_night = Cron::new("30 23 * * *", "Europe/Berlin")?;
     Ok(App::new(outbox.clone())

@@ -1,16 +1,16 @@
 use std::path::PathBuf;
 
 use outbox_runtime::prelude::*;
-use sqlx::Postgres;
 
 use crate::billing::InvoiceIssued;
+use crate::db::Outbox;
 use crate::order::{Order, OrderId};
 
-#[external_call(name = "mail.invoice", on_unknown = repeat, handler(key = "{event.order_id}"))]
+#[external_call(name = "mail.invoice", on_unknown = repeat, handler)]
 async fn send_invoice(
     event: &InvoiceIssued,
     call: &Call,
-    State(outbox): State<Outbox<Postgres>>,
+    State(outbox): State<Outbox>,
     State(mailer): State<Mailer>,
 ) -> Result<(), CallError> {
     let to = address(&outbox, event.order_id).await;
@@ -19,7 +19,7 @@ async fn send_invoice(
     mailer.send(call.key(), &to, &text).await
 }
 
-async fn address(outbox: &Outbox<Postgres>, id: OrderId) -> Result<String> {
+async fn address(outbox: &Outbox, id: OrderId) -> Result<String> {
     let mut uow = outbox.begin(MessageContext::new()).await?;
     Ok(uow.get::<Order>(&id).await?.email)
 }

@@ -5,7 +5,6 @@ use std::env::var;
 use anyhow::Context;
 use outbox_runtime::app::shutdown_signal;
 use outbox_runtime::broker::{self, BrokerOptions};
-use outbox_runtime::prelude::*;
 use sqlx::PgPool;
 use tokio::net::TcpListener;
 
@@ -14,7 +13,7 @@ async fn main() -> anyhow::Result<()> {
     tracing_subscriber::fmt::init();
     let pool = PgPool::connect(&var("DATABASE_URL").context("set DATABASE_URL")?).await?;
     sqlx::migrate!().run(&pool).await?;
-    let outbox = Outbox::new("shop", pool);
+    let outbox = shop::db::outbox(pool)?;
     outbox.migrate().await?;
 
     let url = var("BROKER_URL").context("set BROKER_URL, for example to database://")?;

@@ -1,8 +1,8 @@
 use std::time::Duration;
 
 use outbox_runtime::prelude::*;
-use sqlx::Postgres;
 
+use crate::db::Uow;
 use crate::order::{Order, OrderId, OrderPaid, OrderPlaced};
 
 #[derive(Clone)]
@@ -41,6 +41,6 @@ impl Payment {
 }
 
 #[idempotent_handler(consumer = "orders.cancel", key = "{event.order_id}")]
-async fn cancel(event: Envelope<PaymentOverdue>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+async fn cancel(event: &PaymentOverdue, uow: &mut Uow<'_>) -> Result<()> {
     uow.update(&event.order_id, Order::cancel_if_open).await
 }

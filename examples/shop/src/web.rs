@@ -5,11 +5,11 @@ use axum::{Json, Router};
 use outbox_runtime::prelude::*;
 use outbox_runtime::{IdempotencyKey, IfMatch, Once, OnceRequest};
 use serde::{Deserialize, Serialize};
-use sqlx::Postgres;
 
+use crate::db::Outbox;
 use crate::order::{NotOpen, Order, OrderId};
 
-pub fn router(outbox: Outbox<Postgres>) -> Router {
+pub fn router(outbox: Outbox) -> Router {
     Router::new()
         .route("/orders", post(place).get(list))
         .route("/orders/{id}/payment", post(pay))
@@ -23,7 +23,7 @@ struct NewOrder {
 }
 
 async fn place(
-    WebState(outbox): WebState<Outbox<Postgres>>,
+    WebState(outbox): WebState<Outbox>,
     context: MessageContext,
     key: Option<IdempotencyKey>,
     Json(new): Json<NewOrder>,
@@ -41,12 +41,13 @@ async fn place(
 }
 
 async fn pay(
-    WebState(outbox): WebState<Outbox<Postgres>>,
+    WebState(outbox): WebState<Outbox>,
     context: MessageContext,
     Path(id): Path<OrderId>,
     seen: Option<IfMatch>,
 ) -> Result<(StatusCode, &'static str)> {
     let mut uow = outbox.begin(context).await?;
+    let seen = seen.map(IfMatch::accept_weak);
     let mut order = uow.get_if_match::<Order>(&id, seen).await?;
     if let Err(NotOpen) = order.pay() {
         return Ok((StatusCode::CONFLICT, "the order is not open"));
@@ -64,7 +65,7 @@ struct Listed {
     version: i64,
 }
 
-async fn list(WebState(outbox): WebState<Outbox<Postgres>>) -> Result<Json<Vec<Listed>>> {
+async fn list(WebState(outbox): WebState<Outbox>) -> Result<Json<Vec<Listed>>> {
     let newest = sqlx::query_as("SELECT * FROM orders ORDER BY id DESC LIMIT 50");
     Ok(Json(newest.fetch_all(outbox.pool()).await?))
 }

@@ -13,10 +13,10 @@ mod slow {
     #[sqlx::test]
     async fn one_order_is_paid_and_one_expires(pool: PgPool) -> anyhow::Result<()> {
         let faults = TestApp::explore(async || {
-            let reset = "DROP SCHEMA public CASCADE; CREATE SCHEMA public";
+            let reset = "DROP SCHEMA IF EXISTS public, messaging CASCADE; CREATE SCHEMA public";
             sqlx::raw_sql(reset).execute(&pool).await?;
             sqlx::migrate!().run(&pool).await?;
-            let (outbox, mails) = (Outbox::new("shop", pool.clone()), tempfile::tempdir()?);
+            let (outbox, mails) = (shop::db::outbox(pool.clone())?, tempfile::tempdir()?);
             let app = shop::app(&outbox)?.state(Mailer(mails.path().into()));
             let morning = std::time::UNIX_EPOCH + Duration::from_secs(1_800_000_000);
             let app = TestApp::start_at_time(app, morning).await?;

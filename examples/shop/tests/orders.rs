@@ -19,7 +19,7 @@ fn an_order_is_paid_once() {
 #[ignore = "needs PostgreSQL"] // ANCHOR hides this line in the book
 #[sqlx::test]
 async fn an_order_gets_a_mail_or_is_cancelled(pool: PgPool) -> anyhow::Result<()> {
-    let (outbox, mails) = (Outbox::new("shop", pool), tempfile::tempdir()?);
+    let (outbox, mails) = (shop::db::outbox(pool)?, tempfile::tempdir()?);
     let app = shop::app(&outbox)?.state(Mailer(mails.path().into()));
     let app = TestApp::start(app).await?;
 
@@ -45,7 +45,7 @@ async fn an_order_gets_a_mail_or_is_cancelled(pool: PgPool) -> anyhow::Result<()
 // ANCHOR: description
 #[tokio::test]
 async fn no_change_is_dangerous() -> anyhow::Result<()> {
-    let outbox = Outbox::new("shop", PgPool::connect_lazy("postgres://")?);
+    let outbox = shop::db::outbox(PgPool::connect_lazy("postgres://")?)?;
     let app = shop::app(&outbox)?;
     Ok(Description::in_folder(&app, "contracts").check()?)
 }

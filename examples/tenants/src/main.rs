@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
@@ -125,7 +124,7 @@ async fn main() -> Result<(), BoxError> {
     // ANCHOR_END: declare
     outbox.migrate().await?;
     let app = App::new(outbox.clone())
-        .broker(DatabaseBroker::new(&outbox))
+        .database_broker()
         .recurring(
             "end-day",
             Cron::new("30 2 * * *", "Europe/Berlin")?,

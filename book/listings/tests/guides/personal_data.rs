@@ -86,7 +86,6 @@ impl Mailer {
 #[external_call(name = "members.welcome", on_unknown = repeat, handler(key = "{event.member_id}"))]
 async fn welcome(
     event: &MemberJoined,
-    _: &Call,
     keys: State<SubjectKeys>,
     mailer: State<Mailer>,
 ) -> Result<(), CallError> {

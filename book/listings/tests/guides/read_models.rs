@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
@@ -188,7 +187,7 @@ async fn a_new_consumer_starts_at_the_beginning() -> TestResult {
     old_release.handle_all().await?;
     old_release.shutdown().await?;
 
-    let app = App::new(outbox.clone()).broker(DatabaseBroker::new(&outbox));
+    let app = App::new(outbox.clone()).database_broker();
     let app = app.select_consumers(|name| name == "account-names.v1");
     let app = app.start().await?;
     change(&outbox, 2, "new").await?;

@@ -99,7 +99,7 @@ enum Outcome {
 }
 
 #[external_call(name = "webhooks.send", on_unknown = repeat, timeout = "20s", concurrency = 200)]
-async fn send(event: &WebhookDue, _: &Call, sender: State<Sender>) -> Result<Outcome, CallError> {
+async fn send(event: &WebhookDue, sender: State<Sender>) -> Result<Outcome, CallError> {
     let sql = "SELECT url, secret, paused_until FROM endpoints WHERE id = $1 AND is_active";
     let query = sqlx::query_as::<_, (String, Vec<u8>, i64)>(sql).bind(event.endpoint_id);
     let endpoint = query.fetch_optional(&sender.pool).await;

@@ -12,7 +12,7 @@ struct OrderPaid {
 }
 
 #[idempotent_handler(consumer = "shipping.pack", key = "{event.order_id}")]
-async fn pack(event: Envelope<OrderPaid>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+async fn pack(event: &OrderPaid, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     sqlx::query("INSERT INTO parcels (order_id) VALUES ($1)")
         .bind(event.order_id)
         .execute(uow.connection().await?)
@@ -25,7 +25,9 @@ async fn main() -> anyhow::Result<()> {
     tracing_subscriber::fmt::init();
     let pool = PgPool::connect(&var("DATABASE_URL").context("set DATABASE_URL")?).await?;
     sqlx::migrate!("migrations/shipping").run(&pool).await?;
-    let outbox = Outbox::new("shipping", pool);
+    let outbox = Outbox::builder("shipping", pool)
+        .schema("messaging")
+        .build()?;
     outbox.migrate().await?;
 
     let url = var("BROKER_URL").context("set BROKER_URL")?;

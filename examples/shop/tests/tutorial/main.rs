@@ -33,14 +33,16 @@ async fn the_finished_program_has_the_output_of_each_page_up_to_nats() {
     eventually!(post("k1", 1).ends_with(" 200"));
     assert_eq!(post("k1", 1), post("k1", 1));
     assert!(post("k1", 2).ends_with(" 422"));
-    let events = r#"psql $DATABASE_URL -Atc "SELECT count(*) FROM outbox_message WHERE causation_id = 'r1'""#;
+    let events = r#"psql $DATABASE_URL -Atc "SELECT count(*) FROM messaging.outbox_message WHERE causation_id = 'r1'""#;
     assert_eq!(terminal.run(events).1, "1");
     eventually!(terminal.run("grep -q DEBUG log1").0);
     terminal.stop().await;
     let (is_ok, text) = terminal.run("env -u BROKER_URL timeout 60 shop");
     assert!(!is_ok && text.contains("set BROKER_URL"), "{text}");
-    let leased = "psql $DATABASE_URL -Atc 'SELECT count(owner) FROM outbox_shard'";
+    let leased = "psql $DATABASE_URL -Atc 'SELECT count(owner) FROM messaging.outbox_shard'";
     assert_eq!(terminal.run(leased).1, "0");
+    let public = r#"psql $DATABASE_URL -Atc "SELECT tablename FROM pg_tables WHERE schemaname = 'public' ORDER BY 1""#;
+    assert_eq!(terminal.run(public).1, "_sqlx_migrations\ninvoices\norders");
 
     let (is_ok, text) =
         terminal.run("psql $DATABASE_URL -c 'ALTER TABLE orders DROP status' && shop");

@@ -3,7 +3,6 @@ mod order;
 #[cfg(test)]
 mod tests;
 
-use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::prelude::*;
 use sqlx::{PgPool, Postgres};
 use uuid::Uuid;
@@ -40,7 +39,8 @@ async fn pay(outbox: &Outbox<Postgres>, id: Uuid) -> Result<(), PayError> {
 async fn main() -> anyhow::Result<()> {
     tracing_subscriber::fmt::init();
     let pool = PgPool::connect(&std::env::var("DATABASE_URL")?).await?;
-    let outbox = Outbox::new("shop", pool); // cheap to clone
+    let builder = Outbox::builder("shop", pool).schema("messaging"); // for the runtime's tables
+    let outbox = builder.build()?; // cheap to clone
     outbox.migrate().await?;
     sqlx::migrate!().run(outbox.pool()).await?;
 
@@ -48,7 +48,6 @@ async fn main() -> anyhow::Result<()> {
     let id = place(&outbox, "ada@example.com", 900).await?;
     outbox.retry(|| pay(&outbox, id)).await?;
 
-    let broker = DatabaseBroker::new(&outbox);
-    let app = App::new(outbox).broker(broker).state(Mailer::default());
+    let app = App::new(outbox).database_broker().state(Mailer::default());
     Ok(app.run().await?) // until Ctrl-C or SIGTERM
 }

@@ -10,7 +10,7 @@ async fn main() -> anyhow::Result<()> {
     tracing_subscriber::fmt::init();
     let pool = PgPool::connect(&var("DATABASE_URL").context("set DATABASE_URL")?).await?;
     sqlx::migrate!().run(&pool).await?;
-    let outbox = Outbox::new("shop", pool);
+    let outbox = shop::db::outbox(pool)?;
     outbox.migrate().await?;
 
     let mut order = Order::place("ada@example.com", 900);

@@ -2,8 +2,6 @@ use std::env::var;
 
 use anyhow::Context;
 use outbox_runtime::app::shutdown_signal;
-use outbox_runtime::broker::DatabaseBroker;
-use outbox_runtime::prelude::*;
 use sqlx::PgPool;
 use tokio::net::TcpListener;
 
@@ -12,10 +10,10 @@ async fn main() -> anyhow::Result<()> {
     tracing_subscriber::fmt::init();
     let pool = PgPool::connect(&var("DATABASE_URL").context("set DATABASE_URL")?).await?;
     sqlx::migrate!().run(&pool).await?;
-    let outbox = Outbox::new("shop", pool);
+    let outbox = shop::db::outbox(pool)?;
     outbox.migrate().await?;
 
-    let app = shop::app(&outbox)?.broker(DatabaseBroker::new(&outbox));
+    let app = shop::app(&outbox)?.database_broker();
     let listener = TcpListener::bind(var("WEB").unwrap_or("127.0.0.1:3000".into())).await?;
     let server = axum::serve(listener, shop::web::router(outbox));
     let server = tokio::spawn(

@@ -1,10 +1,10 @@
 pub mod billing;
+pub mod db;
 pub mod order;
 pub mod web;
 
 use outbox_runtime::prelude::*;
-use sqlx::Postgres;
 
-pub fn app(outbox: &Outbox<Postgres>) -> anyhow::Result<App<Postgres>> {
+pub fn app(outbox: &db::Outbox) -> anyhow::Result<App<sqlx::Postgres>> {
     Ok(App::new(outbox.clone()))
 }

@@ -1,5 +1,6 @@
 pub mod billing;
 pub mod mail;
+pub mod db;
 pub mod order;
 pub mod payment;
 pub mod web;
@@ -7,9 +8,8 @@ pub mod web;
 use std::time::Duration;
 
 use outbox_runtime::prelude::*;
-use sqlx::Postgres;
 
-pub fn app(outbox: &Outbox<Postgres>) -> anyhow::Result<App<Postgres>> {
+pub fn app(outbox: &db::Outbox) -> anyhow::Result<App<sqlx::Postgres>> {
     let seconds = std::env::var("SECONDS_TO_PAY").map_or(Ok(3600), |text| text.parse())?;
     Ok(App::new(outbox.clone())
         .state(outbox.clone())

@@ -22,6 +22,7 @@ mod message;
 mod mock_subscriber;
 #[cfg(feature = "mysql")]
 mod mysql;
+mod old_release;
 mod partitioned_broker;
 #[cfg(feature = "postgres")]
 mod postgres;
@@ -46,6 +47,7 @@ pub use message::message;
 pub use mock_subscriber::{DeliveryOutcome, MockSubscriber};
 #[cfg(feature = "mysql")]
 pub use mysql::{mysql, mysql_on};
+pub use old_release::build_old_program;
 pub use outbox_test_support::by_tier;
 pub use partitioned_broker::PartitionedBroker;
 #[cfg(feature = "postgres")]

@@ -6,7 +6,7 @@
 //! To add a feature, give it a consumer in `program.rs`, or a step in `steps.rs`.
 
 mod jobs;
-mod old_release;
+mod old_worker;
 mod steps;
 
 use std::path::Path;
@@ -16,7 +16,7 @@ use outbox_runtime::broker::Broker;
 use outbox_runtime::prelude::*;
 use outbox_tests::Fixture;
 
-use self::old_release::OldWorker;
+use self::old_worker::OldWorker;
 use self::steps::Life;
 use crate::site::{Site, SiteDb};
 
@@ -55,7 +55,7 @@ async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64, o
         outbox: fixture.outbox.clone(),
         url: fixture.url.clone(),
     };
-    let (has_jobs, mut successor, mut old_worker) = (brokers().is_none(), None, None);
+    let (has_jobs, mut successor, mut old_process) = (brokers().is_none(), None, None);
     let mut life = Life::new(
         Site::new(fixture).await,
         brokers,
@@ -69,7 +69,7 @@ async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64, o
         };
         life.deploy(release).await;
         if let Some(job) = job {
-            old_worker = old.map(|program| OldWorker::start(program, &observer.url));
+            old_process = old.map(|program| OldWorker::start(program, &observer.url));
             successor = old
                 .is_none()
                 .then(|| jobs::worker(&life.site, &Arc::default()));
@@ -88,7 +88,7 @@ async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64, o
     if has_jobs {
         jobs::check(&life.site).await;
     }
-    old_worker.into_iter().for_each(OldWorker::stop);
+    old_process.into_iter().for_each(OldWorker::stop);
     if let Some(successor) = successor {
         successor.crash().await;
     }
@@ -138,7 +138,7 @@ mod slow {
     #[ignore = "needs PostgreSQL"]
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn beside_version_0_1_19_on_postgres() {
-        let old = old_release::build();
+        let old = old_worker::build();
         for number in 110..112 {
             Box::pin(play(
                 outbox_tests::postgres().await,
@@ -154,7 +154,7 @@ mod slow {
     #[ignore = "needs PostgreSQL"]
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn version_0_1_19_takes_over_a_backlog_and_repeats_a_discarded_message_on_postgres() {
-        let (old, fixture) = (old_release::build(), outbox_tests::postgres().await);
+        let (old, fixture) = (old_worker::build(), outbox_tests::postgres().await);
         let mut life = Life::new(Site::new(fixture).await, database(), 1, true);
         life.deploy(0).await;
         life.site.settle().await;

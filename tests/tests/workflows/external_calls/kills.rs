@@ -2,21 +2,19 @@
 
 use std::collections::HashMap;
 use std::env;
+use std::path::PathBuf;
 use std::process::Stdio;
 use std::sync::{Arc, Mutex};
-use std::time::Duration;
 
 use outbox_runtime::fault;
-use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
-use outbox_runtime::relay::RelayOptions;
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, on_each_database};
-use sqlx::Pool;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::net::{TcpListener, TcpStream};
+use tokio::net::TcpListener;
 use tokio::process::{Child, Command};
-use uuid::Uuid;
+
+use super::transfers::{self, ABORT, BANK, TransferWanted, URL};
 
 on_each_database!(
     a_crash_between_any_two_steps_charges_once,
@@ -24,103 +22,42 @@ on_each_database!(
     the_books_agree_after_lost_answers_duplicates_and_kills,
 );
 
-/// The variables with the URL of the database, the address of the bank, and where the worker aborts in its call.
-const URL: &str = "OUTBOX_TEST_WORKER_URL";
-const BANK: &str = "OUTBOX_TEST_WORKER_BANK";
-const ABORT: &str = "OUTBOX_TEST_WORKER_ABORT";
 const VALID_LEASES: &str = "SELECT count(*) FROM outbox_lease WHERE ends_at > now()";
 const BOOKED: &str = "SELECT count(*) FROM inbox_message";
-
-/// Each payment has another amount.
-#[domain_event(version = 1)]
-struct TransferWanted {
-    cents: i64,
-}
-
-#[domain_event(version = 1)]
-struct Transferred {
-    cents: i64,
-}
-
-/// Charges an amount; 0 only asks. Returns the amount that is booked under the key.
-async fn request(call: &Call, cents: i64) -> std::io::Result<i64> {
-    let mut stream = TcpStream::connect(env::var(BANK).unwrap()).await?;
-    let key: Uuid = call.key().parse().unwrap();
-    stream
-        .write_all(&[&key.as_bytes()[..], &cents.to_be_bytes()].concat())
-        .await?;
-    stream.read_i64().await
-}
-
-fn abort_at(point: &str) {
-    if env::var(ABORT).is_ok_and(|wanted| wanted == point) {
-        std::process::abort();
-    }
-}
-
-#[external_call(name = "transfer", on_unknown = ask(find), timeout = "1s")]
-async fn transfer(event: &TransferWanted, call: &Call) -> Result<i64, CallError> {
-    abort_at("before-request");
-    let answer = request(call, event.cents).await;
-    abort_at("after-request");
-    answer.map_err(CallError::unknown)
-}
-
-async fn find(_: &TransferWanted, call: &Call) -> Result<Lookup<i64>, CallError> {
-    // A request that has timed out did not reach this point in `transfer`.
-    abort_at("after-request");
-    Ok(match request(call, 0).await.map_err(CallError::unknown)? {
-        0 => Lookup::NotFound,
-        cents => Lookup::Found(cents),
-    })
-}
-
-#[idempotent_handler(consumer = "transfer", key = "{event.cents}", after = transfer)]
-async fn book<DB: Backend>(
-    _: Envelope<TransferWanted>,
-    uow: &mut UnitOfWork<'_, DB>,
-    Answer(cents): Answer<i64>,
-) -> Result<()> {
-    uow.raise(Transferred { cents })
-}
 
 #[tokio::test]
 #[ignore = "the other tests start it as a process"]
 async fn child_process() {
-    async fn run<DB: Backend>(url: &str) {
-        let (lease, poll) = (Duration::from_secs(1), Duration::from_millis(200));
-        App::new(Outbox::new("test", Pool::<DB>::connect(url).await.unwrap()))
-            .without_table_check::<outbox_tests::bank::Account>()
-            .select_consumers(|name| name == "transfer")
-            .broker(InProcessBroker::new())
-            .relay_options(RelayOptions::new().lease(lease).poll_interval(poll, poll))
-            .consumer_options(ConsumerOptions::new().lease(lease).poll_interval(poll))
-            .run()
-            .await
-            .unwrap();
+    async fn run<DB: Backend>() {
+        let app = transfers::app::<DB>().await;
+        let app = app.without_table_check::<outbox_tests::bank::Account>();
+        app.run().await.unwrap();
     }
     let url = env::var(URL).unwrap();
     fault::install_from_env().unwrap();
     match url.starts_with("sqlite") {
-        true => run::<sqlx::Sqlite>(&url).await,
+        true => run::<sqlx::Sqlite>().await,
         #[cfg(feature = "mysql")]
-        false if url.starts_with("mysql") => run::<sqlx::MySql>(&url).await,
-        false => run::<sqlx::Postgres>(&url).await,
+        false if url.starts_with("mysql") => run::<sqlx::MySql>().await,
+        false => run::<sqlx::Postgres>().await,
     }
 }
 
 struct Bank {
     address: String,
     charges: Arc<Mutex<Vec<i64>>>,
+    /// The program that continues after a crash, if it is another one.
+    survivor: Option<PathBuf>,
 }
 
 impl Bank {
     /// It loses every tenth answer. It serves requests in their order, so a lookup sees all earlier charges.
-    async fn start() -> Self {
+    async fn start(survivor: Option<PathBuf>) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let bank = Self {
             address: listener.local_addr().unwrap().to_string(),
             charges: Arc::default(),
+            survivor,
         };
         let charges = Arc::clone(&bank.charges);
         tokio::spawn(async move {
@@ -146,14 +83,22 @@ impl Bank {
     }
 
     fn worker(&self, url: &str, crash: Option<(&str, &str)>) -> Child {
-        Command::new(env::current_exe().unwrap())
-            .args([
-                "--ignored",
-                "--nocapture",
-                "external_calls::kills::child_process",
-            ])
+        let mut command = Command::new(env::current_exe().unwrap());
+        let test = "external_calls::kills::child_process";
+        command.args(["--ignored", "--nocapture", test]).envs(crash);
+        self.spawn(command, url)
+    }
+
+    fn survivor(&self, url: &str) -> Child {
+        match &self.survivor {
+            Some(program) => self.spawn(Command::new(program), url),
+            None => self.worker(url, None),
+        }
+    }
+
+    fn spawn(&self, mut command: Command, url: &str) -> Child {
+        command
             .envs([(URL, url), (BANK, &self.address)])
-            .envs(crash)
             .stdout(Stdio::null())
             .kill_on_drop(true)
             .spawn()
@@ -184,7 +129,10 @@ async fn raise<DB: Backend>(outbox: &Outbox<DB>, amounts: impl IntoIterator<Item
 }
 
 async fn a_crash_between_any_two_steps_charges_once<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let bank = Bank::start().await;
+    crash_at_each_step(fixture, Bank::start(None).await).await;
+}
+
+async fn crash_at_each_step<DB: TestDatabase>(fixture: Fixture<DB>, bank: Bank) {
     let crashes = [
         (fault::VARIABLE, "before-park:kill:1"),
         (fault::VARIABLE, "before-ack:kill:1"),
@@ -212,25 +160,57 @@ async fn a_crash_between_any_two_steps_charges_once<DB: TestDatabase>(fixture: F
             None,
             "{crash:?} ends the worker with a signal"
         );
-        let mut next = bank.worker(&fixture.url, None);
+        let mut next = bank.survivor(&fixture.url);
         bank.reconcile(&fixture, cents).await;
         next.kill().await.unwrap();
     }
 }
 
-/// `OUTBOX_TEST_PAYMENTS` sets the number of payments. Every fifth is raised twice.
 async fn the_books_agree_after_lost_answers_duplicates_and_kills<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
+    kill_under_load(fixture, Bank::start(None).await).await;
+}
+
+/// `OUTBOX_TEST_PAYMENTS` sets the number of payments. Every fifth is raised twice.
+async fn kill_under_load<DB: TestDatabase>(fixture: Fixture<DB>, bank: Bank) {
     let payments = env::var("OUTBOX_TEST_PAYMENTS").map_or(400, |text| text.parse().unwrap());
-    let bank = Bank::start().await;
     let amounts = (1..=payments).flat_map(|cents| vec![cents; 1 + usize::from(cents % 5 == 0)]);
     raise(&fixture.outbox, amounts).await;
-    let mut workers = [(); 2].map(|()| bank.worker(&fixture.url, None));
+    let start = |number| match number {
+        0 => bank.worker(&fixture.url, None),
+        _ => bank.survivor(&fixture.url),
+    };
+    let mut workers = [0, 1].map(start);
     for kill in 1..20 {
         eventually!(bank.charges.lock().unwrap().len() as i64 >= payments * kill / 20);
         // Dropping a worker kills it.
-        workers[kill as usize % 2] = bank.worker(&fixture.url, None);
+        workers[kill as usize % 2] = start(kill % 2);
     }
     bank.reconcile(&fixture, payments).await;
+}
+
+/// This version can begin a call without parking its message, which version 0.1.19 never does.
+mod slow {
+    use super::*;
+
+    async fn bank_with_old_survivor() -> Bank {
+        let module = "tests/workflows/external_calls/transfers.rs";
+        let old = outbox_tests::build_old_program(env!("CARGO_TARGET_TMPDIR"), "payer", module);
+        Bank::start(Some(old)).await
+    }
+
+    #[ignore = "needs PostgreSQL"]
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn version_0_1_19_charges_once_after_a_crash_at_each_step_on_postgres() {
+        let bank = bank_with_old_survivor().await;
+        crash_at_each_step(outbox_tests::postgres().await, bank).await;
+    }
+
+    #[ignore = "needs PostgreSQL"]
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn the_books_agree_after_kills_beside_version_0_1_19_on_postgres() {
+        let bank = bank_with_old_survivor().await;
+        kill_under_load(outbox_tests::postgres().await, bank).await;
+    }
 }

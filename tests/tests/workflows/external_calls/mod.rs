@@ -10,3 +10,4 @@ mod restore;
 mod results;
 mod shop;
 mod statements;
+mod transfers;

@@ -4,6 +4,7 @@
 
 mod database_broker;
 mod inbox;
+mod jobs;
 mod recording;
 mod relay;
 mod sampled;

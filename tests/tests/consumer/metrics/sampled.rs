@@ -44,7 +44,7 @@ pub async fn pay<DB: TestDatabase>(fixture: &Fixture<DB>, cents: i64, times: usi
     }
 }
 
-async fn figures_when(recording: &Recording, condition: impl Fn(&Figures) -> bool) -> Figures {
+pub async fn figures_when(recording: &Recording, condition: impl Fn(&Figures) -> bool) -> Figures {
     let mut figures;
     eventually!(
         {

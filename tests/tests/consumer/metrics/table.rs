@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use outbox_runtime::telemetry::metrics::METRICS;
 
 use super::recording;
-use super::{inbox, relay, sampled, work};
+use super::{inbox, jobs, relay, sampled, work};
 
 /// Runs what the other tests run. That no other name appears is checked with each recording.
 macro_rules! every_name_is_emitted {
@@ -26,6 +26,7 @@ macro_rules! every_name_is_emitted {
         inbox::messages_that_the_broker_removed($fixture).await;
         inbox::external_calls($fixture).await;
         inbox::sagas($fixture).await;
+        jobs::a_job_fails_for_good_and_others_wait_for_the_rate_limit($fixture).await;
         work::rows_that_retention_removes($fixture).await;
         sampled::an_app_samples_the_backlog_of_its_tables($fixture).await;
         sampled::a_stopped_reader_has_a_delay($fixture).await;

@@ -78,7 +78,7 @@ async fn a_part_is_dumped_dropped_and_restored_while_retention_runs() -> TestRes
         bash.args(["-c", &format!("PATH={programs:?}:$PATH; {script}")])
             .current_dir(&folder);
         bash.env("DATABASE_URL", postgres_url())
-            .env("PART", "event_archive_1");
+            .envs([("PART", "event_archive_1"), ("STORAGE", "storage")]);
         bash.env("PGOPTIONS", format!("-c search_path={schema}"));
         command::capture(bash.env("SQL", concat!(env!("CARGO_MANIFEST_DIR"), "/sql")))
     };
@@ -131,9 +131,13 @@ async fn a_part_is_dumped_dropped_and_restored_while_retention_runs() -> TestRes
     );
 
     raise(16..=22).await?;
-    shell(include_str!("../../sql/dump_archive_part.sh"))?;
+    let dump = include_str!("../../sql/dump_archive_part.sh");
+    assert!(shell(dump).is_err(), "the storage is missing");
+    shell("mkdir storage")?;
+    shell(dump)?;
     eventually!(parts().await? == ["event_archive_2 10", "event_archive_default 3"]);
-    assert!(shell(include_str!("../../sql/dump_archive_part.sh")).is_err());
+    assert!(shell(dump).is_err(), "the part is gone");
+    shell("rm event_archive_1.dump && cp storage/event_archive_1.dump .")?;
     let found = shell(include_str!("../../sql/restore_archive_part.sh"))?;
     assert_eq!(found.trim(), r#"Archived|{"order":7}"#);
     outbox.migrate().await?;

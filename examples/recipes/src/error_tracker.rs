@@ -1,4 +1,4 @@
-//! Reports the first failure of each message to an error tracker. The log is throttled, so this reads the spans.
+//! Reports each message whose first attempt fails to an error tracker. The log is throttled, so this reads the spans.
 //!
 //! Add it to your subscriber: `registry().with(error_tracker::layer(|failure| ..))`. Give the other layers filters of
 //! their own, because a global filter above `INFO` turns the spans off.

@@ -180,6 +180,16 @@ impl<DB: SiteDb> Site<DB> {
         behind.map(|((consumer, _), _)| consumer.as_str()).collect()
     }
 
+    /// Waits until a backlog has had its effects. It fails only if they stop coming.
+    pub async fn wait_for_effects(&self) {
+        let counts = PREFIXES.map(|prefix| {
+            format!("(SELECT count(*) FROM {prefix}outbox_message WHERE event_type = 'Effect')")
+        });
+        let expected = self.expected.values().flatten().count() as i64;
+        let sql = format!("SELECT {}", counts.join(" + "));
+        self.fixture.wait_for(&sql, expected).await;
+    }
+
     /// The problems that `outbox status` shows.
     pub async fn findings(&self) -> String {
         let mut problems = Vec::new();

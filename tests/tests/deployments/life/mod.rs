@@ -159,9 +159,11 @@ mod slow {
         life.deploy(0).await;
         life.site.settle().await;
         life.fall_behind("sums").await;
-        life.fall_behind("sums").await;
+        // The bug must meet only the last event of the order 0, which comes after a backlog of other orders.
+        eventually!(!life.site.behind().await.contains("orders"));
         life.site.trouble.has_bug.store(true, Ordering::SeqCst);
         let process = life.site.on_database(0);
+        life.site.commit(&process, 0, 1..400).await;
         life.site.commit(&process, 0, 0..1).await;
         let dead = "SELECT count(*) FROM outbox_parked WHERE state = 'dead'";
         life.site.fixture.wait_for(dead, 1).await;

@@ -71,6 +71,8 @@ impl<DB: SiteDb> Life<DB> {
             self.stop_all().await;
         }
         let old = self.instances.len();
+        // A wait for the new events would let the old workers finish a backlog.
+        let waits = old > 0 && self.site.trouble.slow.lock().unwrap().is_empty();
         // Only the first process must announce the handlers, so the roles take turns.
         let mut roles = [Some(Role::Web), Some(Role::Worker), None];
         roles.rotate_left(((self.seed % 3) as usize + usize::from(release)) % 3);
@@ -80,7 +82,7 @@ impl<DB: SiteDb> Life<DB> {
                 Some(role) => self.start(role).await,
                 None => self.run_job().await,
             }
-            if old > 0 && role == roles[0] {
+            if waits && role == roles[0] {
                 // The old workers get the new events.
                 eventually!(
                     self.site.operator[SHOP]
@@ -111,6 +113,7 @@ impl<DB: SiteDb> Life<DB> {
         self.fall_behind("orders").await;
         self.deploy(self.release).await;
         *self.site.trouble.slow.lock().unwrap() = "";
+        self.site.wait_for_effects().await;
     }
 
     pub async fn step(&mut self) {

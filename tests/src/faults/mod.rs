@@ -33,7 +33,7 @@ pub use broker::{Broker, BrokerClient, BrokerMode, FaultRates};
 pub use cells::Fault;
 pub use counts::{Progress, may_write};
 pub use database::FaultDb;
-pub use plan::{BrokerAddress, Commits, PLAN, Plan, Sabotage, WAY_REACHED};
+pub use plan::{BrokerAddress, Commits, FAILURE_INJECTED, PLAN, Plan, Sabotage, WAY_REACHED};
 pub use run::{FaultRun, OnProgress, Settings};
 pub use run_result::RunResult;
 pub use soak::soak;

@@ -54,6 +54,9 @@ pub struct Plan {
 /// In the log of a worker, it precedes each way in which a handler has committed.
 pub const WAY_REACHED: &str = "a message has taken the way";
 
+/// In the log of a worker, for each attempt that [`Plan::failures_per_mille`] has failed.
+pub const FAILURE_INJECTED: &str = "an attempt fails at random";
+
 /// How the consumers of a worker commit their messages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Commits {

@@ -192,7 +192,7 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
             && self.faults_injected >= self.min_faults
     }
 
-    fn lacks_separation(&self) -> bool {
+    pub(super) fn lacks_separation(&self) -> bool {
         self.has_slow_consumer && self.count_in_logs(SEPARATED) == 0
     }
 

@@ -4,7 +4,7 @@ use outbox_runtime::Metadata;
 use outbox_runtime::prelude::*;
 use outbox_test_support::next_rng;
 use outbox_tests::bank::{AccountId, Deposited};
-use outbox_tests::faults::{FaultDb, Plan, Sabotage};
+use outbox_tests::faults::{FAILURE_INJECTED, FaultDb, Plan, Sabotage};
 
 /// A deposit was entered into the ledger.
 #[domain_event(version = 1, name = "ledger.entered")]
@@ -174,9 +174,11 @@ impl HandlerFaults {
         if next_rng().u32(0..2000) < self.panics_per_mille {
             panic!("random handler panic");
         }
-        match next_rng().u32(0..2000) < self.failures_per_mille {
-            true => Err(HandlerError::Random),
-            false => Ok(()),
+        if next_rng().u32(0..2000) < self.failures_per_mille {
+            // The runtime logs one of them in a minute.
+            tracing::warn!("{FAILURE_INJECTED}");
+            return Err(HandlerError::Random);
         }
+        Ok(())
     }
 }

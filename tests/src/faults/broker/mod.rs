@@ -23,6 +23,8 @@ pub use client::BrokerClient;
 use queue::{ConnectionId, Queue};
 use server::{close_stalled, serve};
 
+const ACK_TIMEOUT: Duration = Duration::from_secs(5);
+
 /// How the broker treats requests.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum BrokerMode {
@@ -83,7 +85,7 @@ impl Broker {
                 mode: BrokerMode::Normal,
                 rates: FaultRates::default(),
                 delay: Duration::ZERO,
-                ack_timeout: Duration::from_secs(5),
+                ack_timeout: ACK_TIMEOUT,
             }),
             queue_changed: Notify::new(),
             connections: Mutex::default(),
@@ -130,6 +132,12 @@ impl Broker {
 
     pub fn set_rates(&self, rates: FaultRates) {
         self.configure(|config| config.rates = rates);
+    }
+
+    /// Restores the rates and the ack timeout. On a slow machine, a short one would redeliver the last messages for ever.
+    pub fn end_faults(&self) {
+        self.set_rates(FaultRates::default());
+        self.set_ack_timeout(ACK_TIMEOUT);
     }
 
     /// Sets the duration of a publish.

@@ -81,7 +81,7 @@ pub(super) async fn lossy<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
         run.sleep_between(50, 100).await;
         run.faults_injected = run.broker.failed_publishes();
     }
-    run.broker.set_rates(FaultRates::default());
+    run.broker.end_faults();
     // Otherwise, a slow machine would never acknowledge its backlog in time.
     run.broker.set_ack_timeout(Duration::from_secs(5));
     run.finish().await;

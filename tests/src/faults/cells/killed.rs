@@ -11,6 +11,10 @@ pub(in crate::faults) async fn at_random<DB: FaultDb>(run: &mut FaultRun<'_, DB>
     for _ in 0..2 {
         run.start_worker(run.plan());
     }
+    // On a slow machine, no worker would live long enough to find the backlog.
+    while run.lacks_separation() && !run.is_done().await {
+        run.sleep_between(50, 100).await;
+    }
     while !run.is_done().await {
         run.sleep_between(150, 700).await;
         let number = run.rng.usize(0..2);

@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use crate::faults::{FaultDb, FaultRates, FaultRun, account};
+use crate::faults::{FAILURE_INJECTED, FaultDb, FaultRates, FaultRun, account};
 
 /// Handlers fail for the messages of one aggregate. All others must be handled without delay.
 pub(in crate::faults) async fn poison<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
@@ -66,9 +66,9 @@ pub(super) async fn recovery<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
     }
     while !run.is_done().await {
         run.sleep_between(50, 100).await;
-        run.faults_injected = run.count_in_logs("random handler failure");
+        run.faults_injected = run.count_in_logs(FAILURE_INJECTED);
     }
-    run.broker.set_rates(FaultRates::default());
+    run.broker.end_faults();
     run.finish().await;
 }
 

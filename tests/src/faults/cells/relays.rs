@@ -63,6 +63,6 @@ pub(super) async fn one_aggregate<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
         let number = run.rng.usize(1..4);
         run.kill_worker(number);
     }
-    run.broker.set_rates(FaultRates::default());
+    run.broker.end_faults();
     run.finish().await;
 }

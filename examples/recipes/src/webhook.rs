@@ -46,6 +46,10 @@ async fn receive(
     body: Bytes,
 ) -> Result<StatusCode> {
     let Some(id) = endpoint.verify(&headers, &body) else {
+        // With a wrong secret or clock, this is the only sign that all webhooks are lost.
+        tracing::warn!(
+            "a webhook was refused: its signature is wrong or missing, or it is too old"
+        );
         return Ok(StatusCode::UNAUTHORIZED);
     };
     let Ok(body) = String::from_utf8(body.into()) else {

@@ -1,3 +1,4 @@
+use std::sync::atomic::{AtomicUsize, Ordering::SeqCst};
 use std::time::Duration;
 
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -9,12 +10,28 @@ use recipes::webhook::{WebhookReceived, router};
 use sha2::Sha256;
 use sqlx::PgPool;
 use tokio::net::TcpListener;
+use tracing::{Event, Subscriber};
+use tracing_subscriber::layer::{Context, Layer, SubscriberExt};
 
 const KEY: &[u8] = b"the secret of the provider";
+
+static LOG_LINES: AtomicUsize = AtomicUsize::new(0);
+
+struct CountsLogLines;
+
+impl<S: Subscriber> Layer<S> for CountsLogLines {
+    fn on_event(&self, event: &Event<'_>, _: Context<'_, S>) {
+        if event.metadata().target() == "recipes::webhook" {
+            LOG_LINES.fetch_add(1, SeqCst);
+        }
+    }
+}
 
 #[ignore = "needs PostgreSQL"]
 #[sqlx::test]
 async fn a_signed_webhook_is_stored_once(pool: PgPool) -> anyhow::Result<()> {
+    let _log =
+        tracing::subscriber::set_default(tracing_subscriber::registry().with(CountsLogLines));
     let outbox = Outbox::new("shop", pool);
     let app = TestApp::start(App::new(outbox.clone()).select_consumers(|_| false)).await?;
     assert!(router(outbox.clone(), "whsec_").is_none());
@@ -57,6 +74,7 @@ async fn a_signed_webhook_is_stored_once(pool: PgPool) -> anyhow::Result<()> {
     assert_eq!(send("changed", KEY, 0, [ada, bob]).await, 401);
     assert_eq!(send("recorded", KEY, 3_600, [ada, ada]).await, 401);
     assert_eq!(client.post(&url).send().await?.status(), 401);
+    assert_eq!(LOG_LINES.load(SeqCst), 4);
     app.advance(Duration::from_secs(24 * 3_600)).await?;
     assert_eq!(send("first", KEY, 0, [ada, ada]).await, 200);
     app.handle_all().await?;

@@ -97,7 +97,7 @@ async fn audit<DB: WorkerDb>(
 ) -> Result<(), HandlerError> {
     faults.before(&event.metadata, uow).await?;
     if faults.has_slow_consumer {
-        tokio::time::sleep(Duration::from_millis(100)).await;
+        tokio::time::sleep(Duration::from_millis(200)).await;
     }
     // Few enough for the others to share their commits.
     store_effect(uow, "faults.audit", &event.metadata, 12).await?;

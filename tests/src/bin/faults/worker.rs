@@ -161,12 +161,15 @@ async fn start<DB: WorkerDb>(plan: &Plan) -> Result<(Outbox<DB>, RunningApp), Ap
         .batch_size(20)
         .backoff(backoff);
     let mut timers = fault::Timers::default();
+    let (mut consumer, mut batch) = (ConsumerOptions::new(), 8);
     if plan.has_slow_consumer {
         timers.separate_after = Duration::from_millis(100);
+        // It handles ten messages a second, which writers exceed on a slow machine too. A batch ends before it stalls.
+        (consumer, batch) = (consumer.concurrency(3), 4);
     }
-    let consumer = ConsumerOptions::new().timers(timers);
+    let consumer = consumer.timers(timers);
     let consumer = match plan.commits {
-        Commits::Batches => consumer.batch(8),
+        Commits::Batches => consumer.batch(batch),
         Commits::Single => consumer.batch(1),
         Commits::Shared => consumer.timers(outbox_tests::always_sharing(timers)),
     };

@@ -164,7 +164,8 @@ async fn start<DB: WorkerDb>(plan: &Plan) -> Result<(Outbox<DB>, RunningApp), Ap
     let (mut consumer, mut batch) = (ConsumerOptions::new(), 8);
     if plan.has_slow_consumer {
         timers.separate_after = Duration::from_millis(100);
-        // It handles ten messages a second, which writers exceed on a slow machine too. A batch ends before it stalls.
+        // The slow consumer then handles at most ten messages a second, so it falls behind even slow writers.
+        // Its batches take less than the second after which it would count as stalled.
         (consumer, batch) = (consumer.concurrency(3), 4);
     }
     let consumer = consumer.timers(timers);

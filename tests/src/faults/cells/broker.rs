@@ -82,8 +82,6 @@ pub(super) async fn lossy<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
         run.faults_injected = run.broker.failed_publishes();
     }
     run.broker.end_faults();
-    // Otherwise, a slow machine would never acknowledge its backlog in time.
-    run.broker.set_ack_timeout(Duration::from_secs(5));
     run.finish().await;
 }
 

@@ -159,7 +159,7 @@ mod slow {
         life.deploy(0).await;
         life.site.settle().await;
         life.fall_behind("sums").await;
-        // The bug must meet only the last event of the order 0, which comes after a backlog of other orders.
+        // Only the last event of order 0 may fail, so `orders` first finishes the earlier ones.
         eventually!(!life.site.behind().await.contains("orders"));
         life.site.trouble.has_bug.store(true, Ordering::SeqCst);
         let process = life.site.on_database(0);

@@ -66,8 +66,9 @@ impl CallError {
 
     /// Delays the retry of this message by at least `delay`, as the header `Retry-After` asks. Maximum: 24 hours.
     ///
-    /// The limits of the retry policy still apply. If the call has a `rate_limit`, its other messages wait too, for at
-    /// most five minutes.
+    /// The limits of the retry policy still apply. Other messages continue, unless the call has a `rate_limit` and two
+    /// messages in a row ask for a delay at their first request. Then all wait for up to five minutes, and one of them
+    /// is tried every 10 s until a request succeeds.
     #[must_use]
     pub fn retry_after(self, delay: Duration) -> Self {
         Self::Delayed {

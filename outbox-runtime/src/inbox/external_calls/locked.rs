@@ -167,9 +167,6 @@ impl ExternalCalls {
         request: &FailedRequest,
     ) -> Result<(), Error> {
         let parking = &self.attempts.parking;
-        self.rates
-            .hold(call.name, request.failure.min_delay)
-            .await?;
         let failed = parking.failed_retry(lane, taken, &request.failure).await;
         let mut transaction = self.context.service.begin_write().await?;
         let (connection, store) = (transaction.connection(), self.context.store());

@@ -267,6 +267,11 @@ impl ExternalCalls {
             self.watch(&pending, &claimed, &ended, &mut delivery),
         )
         .await;
+        Box::pin(
+            self.rates
+                .record(&claimed.row, pending.call.name, result.as_ref().err()),
+        )
+        .await;
         let mut parked_id = parked_id.or(pending.parked_id());
         if let (Err(_), None) = (&result, parked_id) {
             parked_id = self.park_claimed(&pending, &claimed).await;

@@ -2,6 +2,7 @@
 
 mod deployments;
 mod direct;
+mod holds;
 mod kills;
 mod limits;
 mod operators;

@@ -28,8 +28,6 @@ on_each_database!(
     #[ci(all)]
     duplicates_share_the_turn_of_their_call,
     #[ci(all)]
-    retry_after_holds_back_the_whole_call_for_at_most_five_minutes,
-    #[ci(all)]
     operators_see_a_queue_and_release_it_without_its_limit,
     the_test_kit_does_not_wait,
     only_a_rate_needs_the_migration,
@@ -80,7 +78,7 @@ async fn instance<DB: TestDatabase>(fixture: &Fixture<DB>, provider: &Provider) 
     instance_of(fixture, "limited", provider).await
 }
 
-async fn instance_of<DB: TestDatabase>(
+pub(super) async fn instance_of<DB: TestDatabase>(
     fixture: &Fixture<DB>,
     consumer: &'static str,
     provider: &Provider,
@@ -96,7 +94,11 @@ async fn instance_of<DB: TestDatabase>(
     app.start().await.unwrap()
 }
 
-async fn raise<DB: TestDatabase>(fixture: &Fixture<DB>, tenant: &str, event: impl DomainEvent) {
+pub(super) async fn raise<DB: TestDatabase>(
+    fixture: &Fixture<DB>,
+    tenant: &str,
+    event: impl DomainEvent,
+) {
     let mut uow = fixture
         .outbox
         .begin(MessageContext::new().header("tenant", tenant))
@@ -321,31 +323,6 @@ async fn duplicates_share_the_turn_of_their_call<DB: TestDatabase>(fixture: Fixt
     assert_eq!(
         (provider.counts(), fixture.number(HANDLED).await),
         ((2, 2), 2)
-    );
-}
-
-async fn retry_after_holds_back_the_whole_call_for_at_most_five_minutes<DB: TestDatabase>(
-    fixture: Fixture<DB>,
-) {
-    let provider = Provider::with([Throttle]);
-    let first = instance_of(&fixture, "fast", &provider).await;
-    raise(&fixture, "t0", ChargeWanted { order: 9 }).await;
-    fixture
-        .wait_for("SELECT count(*) FROM outbox_parked_attempt", 1)
-        .await;
-    first.shutdown().await.unwrap();
-    let _second = instance_of(&fixture, "fast", &provider).await;
-    order(&fixture, 5).await;
-    fixture.wait_for(TURNS, 5).await;
-    assert_eq!(provider.counts(), (1, 0));
-    let (all, now) = (queue(&fixture).await, fixture.outbox.now());
-    let minutes = Vec::from_iter(
-        all.iter()
-            .map(|one| (one.next_attempt_at.unwrap() - now).whole_minutes()),
-    );
-    assert!(
-        matches!(*minutes, [1..=5, _, _, _, 1..=5, 50..=60]),
-        "{minutes:?}"
     );
 }
 

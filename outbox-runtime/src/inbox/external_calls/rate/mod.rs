@@ -3,20 +3,28 @@
 //! The claim of a call takes a token from a bucket in `inbox_rate` (`bucket.rs`). Without a token, the message gets the
 //! next free turn in `inbox_rate_turn`, and its lane is not due until then. So it holds nothing in any process. A turn is
 //! not a token: otherwise, all turns that pass during an outage would be used at once.
+//!
+//! While a provider throttles the whole call, the bucket pauses (`hold.rs`).
 
 mod bucket;
+mod hold;
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use async_trait::async_trait;
 use tokio::sync::{Semaphore, SemaphorePermit};
+use tokio::time::Instant;
+use tracing::Level;
 
 use self::bucket::{Bucket, MAX_HOLD};
-use super::request::{PendingCall, STORING};
+use self::hold::{Hold, Response};
+use super::request::{FailedRequest, PendingCall, STORING};
+use crate::error::error_text;
 use crate::handler::{CallRegistration, OnUnknown};
 use crate::inbox::context::Context;
+use crate::lock::lock;
 use crate::service::{store_read, store_write};
 use crate::store::{CallRow, CallState, DueLane, Error, RateRequest, Session};
 use crate::task::Task;
@@ -27,19 +35,25 @@ const MAX_CLAIMS: usize = 2;
 const REVIEW_INTERVAL: Duration = Duration::from_secs(60);
 /// The microseconds without a turn that are tolerated. Closing a gap costs a transaction for each message behind it.
 const MAX_GAP: i64 = 60_000_000;
+/// The microseconds for which other messages wait for the result of a probe.
+const PROBE_TIME: i64 = 1_000_000;
 const REVIEWING: &str = "reviewing the calls that wait for a rate limit";
 
 /// Applies the rate limits.
 pub(super) struct RateLimits {
     context: Arc<Context>,
-    /// The spacing and the claims of each call.
-    calls: BTreeMap<&'static str, (i64, Semaphore)>,
+    /// The spacing, the claims and the hold of each call.
+    calls: BTreeMap<&'static str, (i64, Semaphore, Mutex<Hold>)>,
 }
 
 impl RateLimits {
     pub(super) fn new(context: &Arc<Context>) -> Self {
-        let calls =
-            limits(context).map(|(name, spacing)| (name, (spacing, Semaphore::new(MAX_CLAIMS))));
+        let calls = limits(context).map(|(name, spacing)| {
+            (
+                name,
+                (spacing, Semaphore::new(MAX_CLAIMS), Mutex::default()),
+            )
+        });
         Self {
             context: Arc::clone(context),
             calls: calls.collect(),
@@ -51,7 +65,7 @@ impl RateLimits {
         &self,
         call: &CallRegistration,
     ) -> Option<Option<SemaphorePermit<'_>>> {
-        let Some((_, claims)) = self.calls.get(call.name) else {
+        let Some((_, claims, _)) = self.calls.get(call.name) else {
             return Some(None);
         };
         self.context
@@ -71,7 +85,7 @@ impl RateLimits {
         unclaimed: &CallRow,
     ) -> Result<bool, sqlx::Error> {
         let (store, name) = (self.context.store(), pending.call.name);
-        let Some(&(spacing, _)) = self.calls.get(name) else {
+        let Some(&(spacing, _, ref hold)) = self.calls.get(name) else {
             return Ok(true);
         };
         let request = RateRequest {
@@ -92,6 +106,9 @@ impl RateLimits {
                     self.is_urgent(connection, pending, unclaimed, (request, &bucket, now));
                 let is_urgent = is_urgent.await?;
                 if bucket.take(is_urgent || turn.is_some(), now) {
+                    if lock(hold).is_active(Instant::now()) {
+                        bucket.token_at = bucket.token_at.max(now + PROBE_TIME);
+                    }
                     None
                 } else if is_urgent {
                     Some(bucket.token_at)
@@ -143,21 +160,44 @@ impl RateLimits {
             <= wait)
     }
 
-    /// Gives out no token for the delay that a provider has asked for, up to [`MAX_HOLD`].
-    pub(super) async fn hold(&self, name: &str, delay: Duration) -> Result<(), Error> {
-        if delay.is_zero() || !self.calls.contains_key(name) {
-            return Ok(());
-        }
-        let delay = i64::try_from(delay.as_micros()).map_or(MAX_HOLD, |delay| delay.min(MAX_HOLD));
+    /// Begins, continues or ends a hold after a request. `failed` is `None` after a success.
+    pub(super) async fn record(&self, call: &CallRow, name: &str, failed: Option<&FailedRequest>) {
+        let Some((spacing, _, hold)) = self.calls.get(name) else {
+            return;
+        };
+        let response = failed.map_or(Response::Success, |failed| Response::Failure {
+            delay: failed.failure.min_delay,
+            is_retry: call.attempts > 1,
+        });
+        let Some(pause) = lock(hold).record(response, Instant::now()) else {
+            return;
+        };
+        let (service, health) = (&self.context.service, &self.context.health);
+        let stored = service.unless_lost(STORING, retry(|| self.pause(name, *spacing, pause)));
+        let text = match stored.await {
+            Ok(()) if pause.is_zero() => return,
+            Ok(()) => format!(
+                "the provider of external call {name} has asked several messages in a row for a delay; all its \
+                 messages wait until a request succeeds or that delay ends"
+            ),
+            Err(error) => format!("external call {name}: {}", error_text::of_error(&error)),
+        };
+        health.log(Level::WARN, &format!("the hold of {name}"), text);
+    }
+
+    /// Gives out no token for this time. Zero ends a pause, but the rate still applies.
+    async fn pause(&self, name: &str, spacing: i64, pause: Duration) -> Result<(), Error> {
         let mut transaction = self.context.service.begin_own().await?;
         let (connection, store) = (transaction.connection(), self.context.store());
-        let hold = async {
+        let update = async {
             let (token_at, now) = store.lock_rate(connection, name).await?;
-            store
-                .update_rate(connection, name, token_at.max(now + delay))
-                .await
+            let token_at = match i64::try_from(pause.as_micros()).unwrap_or(MAX_HOLD) {
+                0 => token_at.min(now + spacing),
+                pause => token_at.max(now + pause),
+            };
+            store.update_rate(connection, name, token_at).await
         };
-        hold.await.map_err(Error::database(STORING))?;
+        update.await.map_err(Error::database(STORING))?;
         transaction.commit().await
     }
 }

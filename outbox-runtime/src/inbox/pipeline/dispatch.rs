@@ -1,10 +1,11 @@
-//! Lets each recipient either handle or park a delivered message.
+//! Lets each recipient either handle or park a delivered message. `order.rs` decides who comes next.
+
+mod order;
 
 use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures_util::future::{join, join_all};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep_until};
 
@@ -24,9 +25,6 @@ use crate::inbox::parking::{AfterFailure, EarlierAttempts};
 use crate::inbox::sharing::{Checked, Sharing};
 use crate::store::{Error, MessageToPark, ParkResult, own_lane};
 use crate::task::Runner;
-
-/// Handlers with a timeout of up to this time keep their order.
-const USUAL_TIMEOUT: Duration = Duration::from_secs(30);
 
 pub(super) struct Dispatch<'a> {
     pub(super) attempts: &'a Attempts,
@@ -73,24 +71,6 @@ impl Pending {
 }
 
 impl<'a> Dispatch<'a> {
-    /// Returns `None` if the consumer stops before all recipients have finished. Ends early if the message is withdrawn.
-    pub(super) async fn run(
-        self,
-        pending: VecDeque<Pending>,
-        permit: Option<Permit>,
-    ) -> Option<()> {
-        if !pending.iter().any(|one| self.direct(one).is_some()) {
-            return self.run_each(pending, permit).await;
-        }
-        // Calls and handlers don't wait for each other.
-        let (calls, others) = pending
-            .into_iter()
-            .partition::<VecDeque<_>, _>(|one| self.direct(one).is_some());
-        let calls = join_all(calls.into_iter().map(|one| self.call(one)));
-        let (calls, others) = join(calls, Box::pin(self.run_each(others, permit))).await;
-        calls.into_iter().chain([others]).collect()
-    }
-
     /// Returns the handler of a recipient whose external call needs no parked message.
     fn direct(&self, pending: &Pending) -> Option<Handler> {
         let (&Recipient::Own(handler), Work::BeforeCall) =
@@ -128,15 +108,17 @@ impl<'a> Dispatch<'a> {
                 Direct::Declined => {}
             }
         }
-        Box::pin(self.run_each([pending].into(), None)).await
+        Box::pin(self.run_each([pending].into(), None))
+            .await
+            .map(drop)
     }
 
-    /// Lets the recipients finish one after another.
+    /// Lets the recipients finish one after another. Returns the permit that is left.
     async fn run_each(
         &self,
         mut pending: VecDeque<Pending>,
         mut permit: Option<Permit>,
-    ) -> Option<()> {
+    ) -> Option<Option<Permit>> {
         let (context, admission) = (&self.attempts.context, &self.attempts.admission);
         let metadata = &self.received.message.metadata;
         let (mut failures, mut problem) = (0, None);
@@ -160,6 +142,7 @@ impl<'a> Dispatch<'a> {
             }
             let mut ticket = admission.admit(consumer, None, work, permit).await?;
             if self.received.is_withdrawn() {
+                permit = None;
                 break;
             }
             let since = Instant::now();
@@ -191,7 +174,7 @@ impl<'a> Dispatch<'a> {
             pending.push_back(next);
         }
         problem.inspect(|problem| problem.replace([]));
-        Some(())
+        Some(permit)
     }
 
     /// Returns `None` unless the next attempt of a handler should share its commit.
@@ -206,28 +189,6 @@ impl<'a> Dispatch<'a> {
         let needs_care = !earlier.is_empty() || received.is_near_delivery_limit || is_watched;
         let shares = choice.allows(handler()?, metadata, needs_care, || self.lanes.len());
         shares.then_some(sharing)
-    }
-
-    /// Prefers a recipient that need not wait, so that a busy consumer does not delay the others. Those that only park the
-    /// message come first, and handlers that have set a long timeout last.
-    fn take_next(&self, pending: &mut VecDeque<Pending>) -> Option<Pending> {
-        let is_ready = |(_, one): &(_, &Pending)| {
-            let (consumer, work) = self.work(one);
-            pending.len() == 1
-                || one.not_before.is_none() && !self.attempts.admission.must_wait(consumer, work)
-        };
-        let duration = |(_, one): &(_, &Pending)| match (&one.recipient, self.work(one).1) {
-            (Recipient::Own(handler), Work::Ordinary) => {
-                Some(handler.registration.own_timeout().max(USUAL_TIMEOUT))
-            }
-            _ => None,
-        };
-        let next = pending
-            .iter()
-            .enumerate()
-            .filter(is_ready)
-            .min_by_key(duration);
-        pending.remove(next.map_or(0, |(index, _)| index))
     }
 
     fn work(&self, pending: &Pending) -> (&'static str, Work) {

@@ -6,6 +6,7 @@ mod holds;
 mod kills;
 mod limits;
 mod operators;
+mod order;
 mod rates;
 mod restore;
 mod results;

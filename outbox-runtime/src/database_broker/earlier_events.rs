@@ -6,7 +6,6 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
 
 use time::OffsetDateTime;
 use tracing::{info, warn};
@@ -17,8 +16,6 @@ use crate::service::Service;
 use crate::store::{ConsumerList, Error};
 
 const READING: &str = "finding where new consumers start";
-/// Releases up to 0.1.13 read the clock for each handler of a statement.
-const SAME_START: Duration = Duration::from_millis(10);
 
 #[derive(Debug)]
 pub(super) struct EarlierEvents {
@@ -79,18 +76,11 @@ impl EarlierEvents {
     /// The first handlers of a service get all events, and so do consumers with `start`.
     fn new(last_id: i64, list: &ConsumerList, histories: &[String]) -> Self {
         let mut starts = BTreeMap::<_, BTreeMap<_, _>>::new();
-        for handler in &list.handlers {
-            let consumers = starts.entry(handler.key.event_type.clone()).or_default();
-            let start = consumers
-                .entry(handler.key.consumer.clone())
-                .or_insert(handler.registered_at);
-            *start = handler.registered_at.min(*start);
-        }
-        let first = list.handlers.iter().map(|one| one.registered_at).min();
-        for consumers in starts.values_mut() {
-            consumers.retain(|name, start| {
-                first.is_some_and(|first| *start - first > SAME_START) && !histories.contains(name)
-            });
+        for ((consumer, event_type), start) in list.added_later() {
+            if !histories.iter().any(|one| one == consumer) {
+                let consumers = starts.entry(event_type.to_owned()).or_default();
+                consumers.insert(consumer.to_owned(), start);
+            }
         }
         Self { last_id, starts }
     }

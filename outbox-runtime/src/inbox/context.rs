@@ -58,7 +58,8 @@ impl Context {
     }
 
     pub(super) fn use_consumers(&self, known: KnownConsumers) {
-        *lock(&self.consumers) = Arc::new(known);
+        let mut current = lock(&self.consumers);
+        *current = Arc::new(current.succeed_by(known));
         // The messages of ended and of resumed consumers are due.
         self.parked.notify_one();
     }

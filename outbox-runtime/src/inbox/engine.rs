@@ -18,6 +18,7 @@ use super::error::ConsumerError;
 use super::external_calls::{Claims, ExternalCalls, TurnTask};
 use super::incidents::{AckCheck, CommitCheckTask, ReplayTask};
 use super::pipeline::Pipeline;
+use super::prechecks::AddedHandlers;
 use super::retry::{ParkedCountTask, RetryTask};
 use super::sagas::{SagaBacklog, SagaCountTask, SagaTask};
 use super::source::Source;
@@ -64,7 +65,14 @@ impl Engine {
             list.has_leases,
             source.subscriber.has_delivery_limit(),
         );
-        let attempts = Arc::new(Attempts::new(&context, admission));
+        let added = source
+            .reads_outbox()
+            .then(|| AddedHandlers::new(&context, list));
+        let attempts = Arc::new(Attempts::new(
+            &context,
+            admission,
+            added.unwrap_or_default(),
+        ));
         let claims = Arc::new(Claims::new(&context));
         let calls = Arc::new(ExternalCalls::new(&attempts, &claims));
         let pipeline = Arc::new(Pipeline::new(&attempts, &calls, &tasks));

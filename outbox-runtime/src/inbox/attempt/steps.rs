@@ -21,7 +21,7 @@ use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::incidents::ReplayCheck;
 use crate::inbox::parking::Parking;
-use crate::inbox::prechecks::{Prechecks, Verdict};
+use crate::inbox::prechecks::{AddedHandlers, Prechecks, Verdict};
 use crate::inbox::sharing::Sharing;
 use crate::service::{AfterCommit, WriteTransaction, dead_connection};
 use crate::store::{ClaimResult, Error, MessageToPark, ParkResult};
@@ -51,7 +51,7 @@ pub(super) struct End<'a> {
 }
 
 impl Attempts {
-    pub(crate) fn new(context: &Arc<Context>, admission: Admission) -> Self {
+    pub(crate) fn new(context: &Arc<Context>, admission: Admission, added: AddedHandlers) -> Self {
         let sharing = Sharing::new(context, &admission.slots);
         Self {
             context: Arc::clone(context),
@@ -59,6 +59,7 @@ impl Attempts {
             prechecks: Prechecks {
                 context: Arc::clone(context),
                 replays: Arc::new(ReplayCheck::new(context)),
+                added,
             },
             batching: Batching::new(context, &admission.slots),
             caller: HandlerCaller::new(

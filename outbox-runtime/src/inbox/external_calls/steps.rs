@@ -31,7 +31,7 @@ use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::{KeyedMessage, key_of_parked};
-use crate::inbox::prechecks::{Verdict, needs_prechecks};
+use crate::inbox::prechecks::Verdict;
 use crate::service::WriteTransaction;
 use crate::store::{DueLane, Error, NewAnswer, TakenMessage};
 use crate::unit_of_work::retry;
@@ -142,8 +142,8 @@ impl ExternalCalls {
         handler: Handler,
         metadata: &Metadata,
     ) -> Option<&'static CallRegistration> {
-        let is_plain =
-            self.context.service.database.has_atomic_operations && !needs_prechecks(metadata);
+        let is_plain = self.context.service.database.has_atomic_operations
+            && !self.attempts.prechecks.are_needed(handler, metadata);
         (handler.registration.after).filter(|call| is_plain && call.spacing.is_none())
     }
 
@@ -365,7 +365,10 @@ impl ExternalCalls {
             && row.idempotency_key == pending.idempotency_key
             && row.message_id == pending.taken.message.metadata.message_id.as_uuid();
         let is_plain = is_own
-            && !needs_prechecks(&pending.taken.message.metadata)
+            && !self
+                .attempts
+                .prechecks
+                .are_needed(pending.handler, &pending.taken.message.metadata)
             && !context.options.has_test_broker;
         let new = NewAnswer {
             call_id: row.id,

@@ -1,5 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
+use tokio_util::sync::CancellationToken;
+
 use crate::database_broker::Histories;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::store::{ConsumerList, ConsumerNames, HandlerKey};
@@ -19,6 +21,8 @@ pub(crate) struct KnownConsumers {
     /// The consumers that have not caught up with the history.
     pub(crate) histories: Histories,
     pub(crate) names: ConsumerNames,
+    /// Cancelled when a later list adds a handler. `subscription/registration.rs` explains what follows.
+    pub(crate) handler_added: CancellationToken,
 }
 
 impl KnownConsumers {
@@ -57,7 +61,20 @@ impl KnownConsumers {
             ended_consumers,
             paused: list.pauses.iter().map(|one| one.consumer.clone()).collect(),
             names: list.names.clone(),
+            handler_added: CancellationToken::new(),
         }
+    }
+
+    /// Replaces this list by a later one, and signals if that has a further handler.
+    pub(crate) fn succeed_by(&self, mut later: Self) -> Self {
+        let is_known = |(event_type, consumers): (&String, &BTreeSet<String>)| {
+            (self.by_event.get(event_type)).is_some_and(|known| consumers.is_subset(known))
+        };
+        match later.by_event.iter().all(is_known) {
+            true => later.handler_added = self.handler_added.clone(),
+            false => self.handler_added.cancel(),
+        }
+        later
     }
 
     /// The event types of all handlers, as far as they come from the broker.
@@ -119,6 +136,19 @@ mod tests {
             is_running: false,
             unseen_for: Duration::ZERO,
             registered_at: time::OffsetDateTime::UNIX_EPOCH,
+        }
+    }
+
+    #[test]
+    fn only_a_further_handler_is_signalled() {
+        let list = |own: &[HandlerKey]| KnownConsumers::new(&ConsumerList::default(), own);
+        let (paid, lost) = (key("mail", "Paid", 1), key("mail", "Lost", 1));
+        for added in [lost.clone(), key("stock", "Paid", 1)] {
+            let first = list(&[paid.clone(), lost.clone()]);
+            let second = first.succeed_by(list(&[key("mail", "Paid", 2)]));
+            assert!(!first.handler_added.is_cancelled());
+            let third = second.succeed_by(list(&[paid.clone(), added]));
+            assert!(first.handler_added.is_cancelled() && !third.handler_added.is_cancelled());
         }
     }
 

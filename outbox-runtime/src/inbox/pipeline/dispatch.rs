@@ -184,10 +184,15 @@ impl<'a> Dispatch<'a> {
         earlier: EarlierAttempts,
     ) -> Option<&'a Sharing> {
         let (sharing, received) = (self.attempts.sharing.as_deref()?, self.received);
-        let (choice, metadata) = (&sharing.choice, &received.message.metadata);
+        let (handler, metadata) = (handler()?, &received.message.metadata);
         let is_watched = self.attempts.admission.crashes.is_watching();
-        let needs_care = !earlier.is_empty() || received.is_near_delivery_limit || is_watched;
-        let shares = choice.allows(handler()?, metadata, needs_care, || self.lanes.len());
+        let needs_care = !earlier.is_empty()
+            || received.is_near_delivery_limit
+            || is_watched
+            || self.attempts.prechecks.are_needed(handler, metadata);
+        let shares = sharing
+            .choice
+            .allows(handler, needs_care, || self.lanes.len());
         shares.then_some(sharing)
     }
 

@@ -4,6 +4,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use time::OffsetDateTime;
 use tokio::sync::OwnedSemaphorePermit;
+use tokio_util::sync::CancellationToken;
 use tokio_util::task::task_tracker::TaskTrackerToken;
 
 use crate::broker::group::Audience;
@@ -25,11 +26,25 @@ fn key(metadata: &Metadata, audience: Option<&Audience>) -> Key {
 
 /// Identifies a message in a lane. A republished event has the id of the original but other consumers, so it also
 /// has its run. For the same reason, it has its audience.
-struct Identity(MessageId, Option<String>, Option<Arc<Audience>>);
+struct Identity(
+    MessageId,
+    Option<String>,
+    Option<Arc<Audience>>,
+    CancellationToken,
+);
 
-fn identity(metadata: &Metadata, audience: Option<&Arc<Audience>>) -> Identity {
+fn identity(
+    metadata: &Metadata,
+    audience: Option<&Arc<Audience>>,
+    withdrawn: &CancellationToken,
+) -> Identity {
     let run = metadata.republish_run().map(str::to_owned);
-    Identity(metadata.message_id, run, audience.cloned())
+    Identity(
+        metadata.message_id,
+        run,
+        audience.cloned(),
+        withdrawn.clone(),
+    )
 }
 
 impl Identity {
@@ -39,7 +54,7 @@ impl Identity {
             (Some(own), Some(new)) => own.members == new.members && !own.is_withdrawn(),
             (own, new) => own.is_none() && new.is_none(),
         };
-        (self.0, &self.1) == (new.0, &new.1) && has_audience
+        (self.0, &self.1) == (new.0, &new.1) && has_audience && !self.3.is_cancelled()
     }
 }
 
@@ -86,6 +101,8 @@ pub(super) struct ReceivedMessage {
     pub(super) is_near_delivery_limit: bool,
     /// Which consumers get it; `None` for all.
     pub(super) audience: Option<Arc<Audience>>,
+    /// Cancelled when its subscription is replaced, because a handler was added.
+    pub(super) withdrawn: CancellationToken,
     /// The number of its handlers that have finished with it, in their order. Only batches finish them separately.
     pub(super) finished_handlers: usize,
     /// The deliveries to acknowledge.
@@ -94,12 +111,17 @@ pub(super) struct ReceivedMessage {
 
 impl ReceivedMessage {
     fn identity(&self) -> Identity {
-        identity(&self.message.metadata, self.audience.as_ref())
+        identity(
+            &self.message.metadata,
+            self.audience.as_ref(),
+            &self.withdrawn,
+        )
     }
 
     /// Whether the next subscription delivers it again, and all later messages of its lane too.
     pub(super) fn is_withdrawn(&self) -> bool {
-        self.audience.as_deref().is_some_and(Audience::is_withdrawn)
+        self.withdrawn.is_cancelled()
+            || self.audience.as_deref().is_some_and(Audience::is_withdrawn)
     }
 
     /// Returns `None` for an event of the history, which is expected to be old.
@@ -182,11 +204,13 @@ pub(super) enum Received {
 
 impl Lanes {
     /// Adds a delivery to its lane. `in_progress` is dropped when the delivery is acknowledged or redelivered.
+    /// Cancelling `withdrawn` leaves the message to the next subscription, unless it has finished.
     pub(super) fn receive(
         self: &Arc<Self>,
         delivery: Delivery,
         slot: PrefetchSlot,
         in_progress: TaskTrackerToken,
+        withdrawn: &CancellationToken,
     ) -> Received {
         let message = delivery.message;
         let (slot, size) = slot;
@@ -198,7 +222,7 @@ impl Lanes {
             _in_progress: in_progress,
         };
         let key = key(&message.metadata, audience.as_deref());
-        let id = identity(&message.metadata, audience.as_ref());
+        let id = identity(&message.metadata, audience.as_ref(), withdrawn);
         let mut open = lock(&self.open);
         let lane = open.get_mut(&key);
         if let Some(deliveries) = lane.and_then(|lane| lane.redeliver(&id, is_near_delivery_limit))
@@ -212,6 +236,7 @@ impl Lanes {
             decode_error: delivery.decode_error,
             is_near_delivery_limit,
             audience,
+            withdrawn: withdrawn.clone(),
             finished_handlers: 0,
             deliveries: vec![pending],
         };

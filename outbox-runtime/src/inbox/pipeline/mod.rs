@@ -20,6 +20,7 @@ use std::sync::Arc;
 
 use futures_util::future::join_all;
 use tokio::time::{Instant, timeout};
+use tokio_util::sync::CancellationToken;
 use tokio_util::task::task_tracker::TaskTrackerToken;
 use tracing::Level;
 
@@ -96,17 +97,18 @@ impl Pipeline {
         self.lanes.arrivals(job_of)
     }
 
-    /// Receives a delivery. `in_progress` is dropped when the delivery is acknowledged or redelivered.
+    /// Receives a delivery. See [`Lanes::receive`].
     pub(crate) fn receive(
         self: &Arc<Self>,
         delivery: Delivery,
         slot: PrefetchSlot,
         in_progress: TaskTrackerToken,
+        withdrawn: &CancellationToken,
     ) {
         if delivery.answer.is_near_delivery_limit() {
             self.attempts.admission.delay.extend();
         }
-        match self.lanes.receive(delivery, slot, in_progress) {
+        match self.lanes.receive(delivery, slot, in_progress, withdrawn) {
             Received::First(lane) => self.start(lane),
             Received::Waiting => {}
             Received::Redelivered(message) => {

@@ -78,6 +78,7 @@ mod tests {
             decode_error: None,
             is_near_delivery_limit: false,
             audience: None,
+            withdrawn: tokio_util::sync::CancellationToken::new(),
             finished_handlers: 0,
             deliveries: Vec::new(),
         }

@@ -2,7 +2,10 @@
 //!
 //! To add one, add it to [`CHECKS`]. Attempts and external calls then run it, and the two fast paths, shared commits and
 //! first requests, leave out the messages to which it applies. They look for a former key in their own statements.
+//!
+//! Two checks are not in that list, because they need all messages of a batch: for former keys, and `overtaken.rs`.
 
+mod overtaken;
 mod republished;
 mod ticks;
 
@@ -11,8 +14,10 @@ use std::sync::Arc;
 use futures_util::TryFutureExt;
 use futures_util::future::BoxFuture;
 
+pub(super) use self::overtaken::AddedHandlers;
 use super::context::Context;
 use super::failure::Failure;
+use super::handlers::Handler;
 use super::incidents::{ReplayCheck, replay_of};
 use super::keys::{KeyedMessage, handled_under_former_keys};
 use crate::domain::{Message, Metadata};
@@ -57,14 +62,16 @@ const CHECKS: [(Applies, Run); 3] = [
 pub(super) struct Prechecks {
     pub(super) context: Arc<Context>,
     pub(super) replays: Arc<ReplayCheck>,
-}
-
-/// Whether a message must not take a fast path.
-pub(super) fn needs_prechecks(metadata: &Metadata) -> bool {
-    CHECKS.iter().any(|(applies, _)| applies(metadata))
+    pub(super) added: AddedHandlers,
 }
 
 impl Prechecks {
+    /// Whether a message must not take a fast path.
+    pub(super) fn are_needed(&self, handler: Handler, metadata: &Metadata) -> bool {
+        CHECKS.iter().any(|(applies, _)| applies(metadata))
+            || self.added.is_in_doubt(handler, metadata)
+    }
+
     /// Returns a verdict for each of the messages, which have one consumer.
     pub(super) async fn run(
         &self,
@@ -75,8 +82,15 @@ impl Prechecks {
         let mut verdicts = Vec::with_capacity(messages.len());
         for &keyed in messages {
             let metadata = &keyed.message.metadata;
+            let is_overtaken = self.added.is_in_doubt(keyed.handler, metadata)
+                && Box::pin(
+                    self.added
+                        .is_overtaken(&self.context, transaction, keyed, messages),
+                )
+                .await?;
             let mut verdict = match handled.contains(&metadata.message_id.as_uuid()) {
                 true => Verdict::Duplicate,
+                false if is_overtaken => Verdict::Dropped,
                 false => Verdict::Run(None),
             };
             for (_, run) in CHECKS.iter().filter(|(applies, _)| applies(metadata)) {

@@ -20,11 +20,9 @@ use std::time::Duration;
 use tokio::time::Instant;
 use tracing::{info, warn};
 
-use crate::domain::Metadata;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
 use crate::inbox::limits::{AllSlots, count_down};
-use crate::inbox::prechecks::needs_prechecks;
 use crate::lock::lock;
 use crate::telemetry::spans::log_parent;
 use crate::unit_of_work::Footprint;
@@ -87,18 +85,15 @@ impl Choice {
         })
     }
 
-    /// `needs_care` is whether the message has failed before, is near the delivery limit, or is watched after a crash.
+    /// `needs_care` is whether the message has failed before, needs prechecks, is near the delivery limit, or is
+    /// watched after a crash.
     pub(crate) fn allows(
         &self,
         handler: Handler,
-        metadata: &Metadata,
         needs_care: bool,
         open_lanes: impl FnOnce() -> usize,
     ) -> bool {
-        self.trusts(handler)
-            && !needs_prechecks(metadata)
-            && self.has_backlog(open_lanes())
-            && !needs_care
+        self.trusts(handler) && self.has_backlog(open_lanes()) && !needs_care
     }
 
     pub(super) fn trusts(&self, handler: Handler) -> bool {

@@ -88,7 +88,8 @@ impl Subscriptions {
     }
 }
 
-/// Receives the messages of a subscription. Subscribes again when it fails, and when the event types change.
+/// Receives the messages of a subscription. Subscribes again when it fails, when the event types change, and
+/// when a handler is added.
 pub(crate) struct SubscriptionReader<'a> {
     context: &'a Context,
     all: &'a Subscriptions,
@@ -114,6 +115,8 @@ pub(crate) struct OpenSubscription {
 enum Ended {
     Stopped,
     EventTypesChanged,
+    /// Its unfinished messages are withdrawn, so nothing waits for their acknowledgements.
+    HandlerAdded,
     /// The database broker continues at the stored positions.
     Renewed,
     Failed(String),
@@ -137,7 +140,7 @@ impl SubscriptionReader<'_> {
         while let Some((wanted, token)) = self.stop.run_until_cancelled(filter.next()).await {
             let read = self.read(wanted, &mut filter, &part, &mut failures, &mut former);
             let (ended, deliveries) = read.await;
-            let has_changed = matches!(ended, Ended::EventTypesChanged);
+            let has_changed = matches!(ended, Ended::EventTypesChanged | Ended::HandlerAdded);
             match ended {
                 Ended::Stopped => {
                     context.health.withdraw(&part);
@@ -153,7 +156,7 @@ impl SubscriptionReader<'_> {
                         self.finish_in_progress().await;
                     }
                 }
-                Ended::Renewed => {}
+                Ended::HandlerAdded | Ended::Renewed => {}
                 Ended::Failed(reason) => {
                     failures += 1;
                     self.lag.set_problem(true);
@@ -210,10 +213,12 @@ impl SubscriptionReader<'_> {
         failures: &mut u32,
         former: &mut Vec<TaskTrackerToken>,
     ) -> (Ended, Option<Box<dyn Deliveries>>) {
+        let handler_added = self.context.consumers().handler_added.clone();
         let mut interrupted = pin!(async {
             tokio::select! {
                 biased;
                 () = self.stop.cancelled() => Ended::Stopped,
+                () = handler_added.cancelled() => Ended::HandlerAdded,
                 () = filter.changed() => Ended::EventTypesChanged,
             }
         });
@@ -242,7 +247,7 @@ impl SubscriptionReader<'_> {
             tokio::select! {
                 biased;
                 reason = opener.watch(&subscription, rebalances) => Ended::Failed(reason),
-                ended = self.receive(deliveries.as_mut(), part, failures) => ended,
+                ended = self.receive(deliveries.as_mut(), &handler_added, part, failures) => ended,
             }
         };
         let ended = tokio::select! {
@@ -261,6 +266,7 @@ impl SubscriptionReader<'_> {
     async fn receive(
         &self,
         deliveries: &mut dyn Deliveries,
+        handler_added: &CancellationToken,
         part: &str,
         failures: &mut u32,
     ) -> Ended {
@@ -312,7 +318,7 @@ impl SubscriptionReader<'_> {
             };
             self.all
                 .pipeline
-                .receive(delivery, slot, self.in_progress.token());
+                .receive(delivery, slot, self.in_progress.token(), handler_added);
         }
     }
 

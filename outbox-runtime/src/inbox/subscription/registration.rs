@@ -14,6 +14,16 @@
 //! - When the list changes, it first parks by the new one, then replaces all subscriptions with former event types, and
 //!   only then stores the new number.
 //! - When the lease expires, it stops reading. Other instances no longer wait for it.
+//!
+//! # A new handler gets its events in order
+//!
+//! A long handler or an open transaction can keep the group's position behind events that are acknowledged. Each later
+//! subscription repeats those, and a new handler has no keys for them. If the running subscription simply continued, the
+//! handler would get an aggregate's next event first, and its older events afterwards.
+//!
+//! So a list that adds a handler ends all subscriptions, and withdraws their unfinished messages (`reader.rs`). The next
+//! subscriptions give the new handler all events from the position on. If its consumer has already handled later
+//! events, `prechecks/overtaken.rs` keeps the order.
 
 use std::collections::BTreeSet;
 use std::future::pending;

@@ -34,7 +34,8 @@ statements! {
     // inbox/sql/
     attempt_alone attempt_begin attempt_end consumers_change consumers_end consumers_read consumers_register
     consumers_rename delay_absent delay_current delay_expire delay_history delay_parked delay_store history_begin
-    history_end inbox_done inbox_key_owner inbox_key_use inbox_outcomes inbox_traces inbox_unclaim incident_see_all
+    history_end inbox_done inbox_key_owner inbox_key_use inbox_outcomes inbox_overtaken inbox_traces inbox_unclaim
+    incident_see_all
     pause_add pause_end pause_instances replay_held replay_release replay_state running_add running_clear running_read
     #[cfg(feature = "sequences")] sequence_advance
     #[cfg(feature = "sequences")] sequence_early

@@ -172,6 +172,22 @@ impl Store {
         query.one(connection).await
     }
 
+    /// Returns the ids of the events that a consumer lacks, although it has handled a later one of their aggregate. The
+    /// keys in `claimed` don't count as handled.
+    pub(crate) async fn overtaken(
+        &self,
+        connection: &mut dyn Session,
+        group: &str,
+        (consumer, event_type): (&str, &str),
+        claimed: &[&str],
+    ) -> SqlResult<Vec<Uuid>> {
+        let query = self.sql.inbox_overtaken.query().bind(group).bind(consumer);
+        let query = query
+            .bind(event_type)
+            .bind(crate::store::MAX_COUNTED_EVENTS);
+        query.bind(claimed).all(connection).await
+    }
+
     /// Removes an inbox row that this transaction has inserted.
     pub(crate) async fn unclaim(
         &self,

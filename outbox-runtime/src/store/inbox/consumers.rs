@@ -1,4 +1,5 @@
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use time::OffsetDateTime;
@@ -14,6 +15,8 @@ pub(crate) const SEEN_INTERVAL: Duration = Duration::from_secs(60 * 60);
 pub(crate) const MAX_UNSEEN: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 /// An instance ends the handlers of others only after this time, so that after a long downtime all programs can start.
 pub(crate) const MIN_UPTIME: Duration = Duration::from_secs(60 * 60);
+/// Releases up to 0.1.13 read the clock for each handler of a statement.
+const SAME_START: Duration = Duration::from_millis(10);
 
 /// Identifies a handler in the list of consumers.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -74,6 +77,19 @@ impl ConsumerList {
     /// Whether a program has ever registered the consumer with this stored name.
     pub(crate) fn knows(&self, consumer: &str) -> bool {
         self.handlers.iter().any(|one| one.key.consumer == consumer)
+    }
+
+    /// When each consumer first had a handler for an event type. The first handlers of the service are left out.
+    pub(crate) fn added_later(&self) -> BTreeMap<(&str, &str), OffsetDateTime> {
+        let mut starts = BTreeMap::new();
+        for one in &self.handlers {
+            let key = (one.key.consumer.as_str(), one.key.event_type.as_str());
+            let start = starts.entry(key).or_insert(one.registered_at);
+            *start = one.registered_at.min(*start);
+        }
+        let first = starts.values().min().copied();
+        starts.retain(|_, start| first.is_some_and(|first| *start - first > SAME_START));
+        starts
     }
 
     /// The pause of the consumer with this stored name.

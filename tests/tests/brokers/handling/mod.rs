@@ -3,6 +3,7 @@
 mod connections;
 #[cfg(any(feature = "kafka", feature = "nats", feature = "redis"))]
 pub mod inboxes;
+mod new_consumers;
 mod releases;
 mod replays;
 mod topics;
@@ -26,6 +27,7 @@ use sqlx::Sqlite;
 use tokio::task::JoinHandle;
 
 pub use self::connections::connections_that_die_silently_are_replaced;
+pub use self::new_consumers::a_new_consumer_gets_no_event_after_a_later_one;
 pub use self::releases::a_new_consumer_and_a_new_event_type_miss_nothing;
 pub use self::replays::a_replay_waits_for_an_operator_and_an_old_backlog_does_not;
 pub use self::topics::a_missing_topic_blocks_only_its_own_events;
@@ -305,6 +307,8 @@ macro_rules! handling_suite {
                 a_missing_topic_blocks_only_its_own_events,
                 #[ci(nats)]
                 a_new_consumer_and_a_new_event_type_miss_nothing,
+                #[ci(nats)]
+                a_new_consumer_gets_no_event_after_a_later_one,
                 #[ci(nats)]
                 a_replay_waits_for_an_operator_and_an_old_backlog_does_not,
             );

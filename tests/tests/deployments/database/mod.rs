@@ -2,6 +2,7 @@
 
 mod history;
 mod moves;
+mod new_handlers;
 mod paging;
 mod readers;
 mod reading;

@@ -84,7 +84,12 @@ impl Fixture {
             Arc::clone(&self.sizes).try_acquire_owned().unwrap(),
         );
         let delivery = Delivery::new(message.clone(), CountedAck(self.counts.clone()));
-        self.lanes.receive(delivery, slot, self.in_progress.token())
+        self.lanes.receive(
+            delivery,
+            slot,
+            self.in_progress.token(),
+            &CancellationToken::new(),
+        )
     }
 
     fn receive_first(&self, message: &Message) -> OpenLane {

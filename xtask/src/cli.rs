@@ -27,7 +27,7 @@ pub(crate) enum Task {
     Tidy,
     /// Compares the API, the flags and the routes with the lists of what is released
     Lists(ListsOptions),
-    /// Builds the book and checks its listings, links and length
+    /// Builds the book and checks its listings and links
     Book(BookOptions),
     /// Runs the fault matrix: each fault on each database and broker, and counts lost and duplicated messages
     Faults(FaultsOptions),

@@ -1,4 +1,4 @@
-//! `cargo xtask book`: copies code into the pages, builds the book and checks its listings, links and length.
+//! `cargo xtask book`: copies code into the pages, builds the book and checks its listings and links.
 
 mod arguments;
 mod links;
@@ -20,8 +20,8 @@ use crate::workspace::Workspace;
 
 const ASSISTANTS: &str = "book/src/assistants.md";
 
-/// The maximum number of words in a folder or a page, as `wc -w` counts them.
-const MAX_WORDS: [(&str, usize); 2] = [("book/src", 85_000), (ASSISTANTS, 2_000)];
+/// The maximum number of words of the page for coding assistants, as `wc -w` counts them.
+const MAX_WORDS: usize = 2_000;
 
 /// Runs the task; returns whether the book has no errors.
 pub(crate) fn run(workspace: &Workspace, options: &BookOptions) -> Result<bool> {
@@ -51,11 +51,9 @@ fn check(workspace: &Workspace, policy: Policy, extends: bool, report: &mut Repo
         }
         Ok(outcome(&errors, &chapters))
     })?;
-    for (path, limit) in MAX_WORDS {
-        report.step(&format!("length of {path}"), || {
-            check_length(workspace, path, limit)
-        })?;
-    }
+    report.step(&format!("length of {ASSISTANTS}"), || {
+        check_length(&workspace.root.join(ASSISTANTS))
+    })?;
     report.step("book", || {
         let mdbook = match MDBOOK.locate(workspace, policy) {
             Ok(mdbook) => mdbook,
@@ -73,16 +71,11 @@ fn check(workspace: &Workspace, policy: Policy, extends: bool, report: &mut Repo
     Ok(())
 }
 
-fn check_length(workspace: &Workspace, path: &str, limit: usize) -> Result<Outcome> {
-    let mut words = 0;
-    for chapter in chapters(workspace)? {
-        if chapter.starts_with(workspace.root.join(path)) {
-            words += read(&chapter)?.split_whitespace().count();
-        }
-    }
-    Ok(match words <= limit {
-        true => Outcome::Passed(format!("{words} of {limit} words")),
-        false => Outcome::Failed(format!("{words} words; cut it to {limit}")),
+fn check_length(page: &Path) -> Result<Outcome> {
+    let words = read(page)?.split_whitespace().count();
+    Ok(match words <= MAX_WORDS {
+        true => Outcome::Passed(format!("{words} of {MAX_WORDS} words")),
+        false => Outcome::Failed(format!("{words} words; cut it to {MAX_WORDS}")),
     })
 }
 

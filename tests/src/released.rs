@@ -40,6 +40,12 @@ impl Release {
         postgres: include_str!("../released/47008b59/postgres.sql"),
     };
 
+    /// Version 0.1.23. On PostgreSQL, its tables are in the schema `messaging`, so use only the fixture's pool and URL.
+    pub const FORMAT_6: Self = Self {
+        sqlite: include_str!("../released/3cad16b8/sqlite.sql"),
+        postgres: include_str!("../released/3cad16b8/postgres.sql"),
+    };
+
     /// Restores a copy, and does not migrate it.
     pub async fn restore<DB: TestDatabase>(self) -> Fixture<DB> {
         self.restore_as(&Names::default()).await

@@ -12,7 +12,7 @@ use sqlx::{Postgres, Sqlite};
 use crate::command::{command, outbox};
 
 /// Each line has a command, a colon, and the paths in its JSON for the release's SQLite database.
-const FIELDS: [(Release, &str); 4] = [
+const FIELDS: [(Release, &str); 5] = [
     (
         Release::FORMAT_2,
         include_str!("../../../tests/released/280930b/command-fields.txt"),
@@ -28,6 +28,10 @@ const FIELDS: [(Release, &str); 4] = [
     (
         Release::FORMAT_5,
         include_str!("../../../tests/released/47008b59/command-fields.txt"),
+    ),
+    (
+        Release::FORMAT_6,
+        include_str!("../../../tests/released/3cad16b8/command-fields.txt"),
     ),
 ];
 

@@ -11,6 +11,7 @@ on_each_database!(
     the_third_program_drains_its_database,
     the_fourth_program_drains_its_database,
     the_fifth_program_drains_its_database,
+    the_sixth_program_drains_its_database,
     only_an_upgraded_database_keeps_everything_by_default,
 );
 
@@ -135,6 +136,12 @@ async fn the_fifth_program_drains_its_database<DB: TestDatabase>() {
     run(env!("CARGO_BIN_EXE_v5_program"), &["read", &fixture.url]).await;
 }
 
+/// Its process has died during a backlog, with a running job, and with calls that wait for a rate limit.
+async fn the_sixth_program_drains_its_database<DB: TestDatabase>() {
+    let fixture = Release::FORMAT_6.restore::<DB>().await;
+    run(env!("CARGO_BIN_EXE_v6_program"), &["read", &fixture.url]).await;
+}
+
 /// Returns the URL of a copy. MariaDB and MySQL lack each other's collation, so each has its own dump.
 async fn restore_on_mysql(of_mysql: &'static str, of_mariadb: &'static str) -> String {
     let (pool, url) = MySql::create().await;
@@ -166,6 +173,17 @@ async fn the_fifth_program_drains_its_database_on_mysql() {
     )
     .await;
     run(env!("CARGO_BIN_EXE_v5_program"), &["read", &url]).await;
+}
+
+#[tokio::test]
+#[ignore = "needs MySQL"]
+async fn the_sixth_program_drains_its_database_on_mysql() {
+    let url = restore_on_mysql(
+        include_str!("../../3cad16b8/mysql.sql"),
+        include_str!("../../3cad16b8/mariadb.sql"),
+    )
+    .await;
+    run(env!("CARGO_BIN_EXE_v6_program"), &["read", &url]).await;
 }
 
 async fn only_an_upgraded_database_keeps_everything_by_default<DB: TestDatabase>() {

@@ -25,7 +25,7 @@ const PACKAGES: [&str; 7] = [
 ];
 
 /// The releases, each with the changes to its examples and listings that `UPGRADING.md` requires.
-const RELEASES: [(&str, &[[&str; 3]]); 5] = [
+const RELEASES: [(&str, &[[&str; 3]]); 6] = [
     (
         "35444fc",
         &[[
@@ -38,6 +38,7 @@ const RELEASES: [(&str, &[[&str; 3]]); 5] = [
     ("43c6339b", &[]),
     ("56cfeb96", &[]),
     ("47008b59", &[]),
+    ("3cad16b8", &[]),
 ];
 
 struct User<'a> {

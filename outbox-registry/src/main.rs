@@ -1,6 +1,8 @@
 //! Publishes the schemas of a service's events to a schema registry. `README.md` is the manual.
 
+mod publish;
 mod registry;
+mod schema;
 mod subjects;
 
 use std::io::{Write, stdout};
@@ -10,8 +12,8 @@ use std::process::ExitCode;
 use anyhow::{Context, Result};
 use clap::Parser;
 
-use crate::registry::{Registry, Verdict};
-use crate::subjects::Subject;
+use crate::publish::Publisher;
+use crate::registry::Registry;
 
 const RULES: [&str; 7] = [
     "NONE",
@@ -22,10 +24,6 @@ const RULES: [&str; 7] = [
     "FULL",
     "FULL_TRANSITIVE",
 ];
-
-const INCOMPATIBLE: &str = "the subject's compatibility rule refuses it. The usual one also refuses an added optional field; \
-                            if the contracts test passes, repeat with `--compatibility FORWARD`, which allows that. For \
-                            another change, give the event a new version";
 
 /// Publishes the JSON Schema of each published event and version to a schema registry with Confluent's API.
 ///
@@ -67,12 +65,16 @@ fn main() -> ExitCode {
 
 /// Returns whether no schema was refused.
 fn run(arguments: &Arguments) -> Result<bool> {
-    let registry = Registry::new(&arguments.url)?;
+    let publisher = Publisher {
+        registry: Registry::new(&arguments.url)?,
+        rule: arguments.compatibility.as_deref().map(str::to_uppercase),
+        is_dry_run: arguments.dry_run,
+    };
     let mut is_accepted = true;
     for subject in subjects::read_all(&arguments.folders, &arguments.prefix)? {
-        let result = publish(&registry, &subject, arguments);
+        let result = publisher.publish(&subject);
         let text = match result.with_context(|| format!("publishing `{}`", subject.name))? {
-            Ok(done) => done.to_owned(),
+            Ok(done) => done,
             Err(reason) => {
                 is_accepted = false;
                 format!("refused: {reason}")
@@ -86,46 +88,6 @@ fn run(arguments: &Arguments) -> Result<bool> {
         );
     }
     Ok(is_accepted)
-}
-
-/// Returns what was done, or why the registry refuses the schema.
-fn publish(
-    registry: &Registry,
-    subject: &Subject,
-    arguments: &Arguments,
-) -> Result<Result<&'static str, String>> {
-    let (name, Some(schema)) = (&subject.name, &subject.schema) else {
-        return Ok(Ok(
-            "skipped, because it has no schema; derive `JsonSchema` on the event",
-        ));
-    };
-    if registry.has(name, schema)? {
-        return Ok(Ok("unchanged"));
-    }
-    let rule = arguments.compatibility.as_deref().map(str::to_uppercase);
-    let (verdict, done) = match (arguments.dry_run, rule.as_deref()) {
-        (true, None) => (registry.check(name, schema)?, "would be published"),
-        (true, Some("NONE")) => (Verdict::Accepted, "would be published"),
-        (true, Some(_)) => (
-            Verdict::Accepted,
-            "would be sent; a dry run can't check a rule that is not set",
-        ),
-        (false, rule) => {
-            if let Some(rule) = rule
-                && registry.exists(name)?
-            {
-                registry.set_rule(name, rule)?;
-            }
-            (registry.add(name, schema)?, "published")
-        }
-    };
-    Ok(match verdict {
-        Verdict::Accepted => Ok(done),
-        Verdict::Incompatible => Err(INCOMPATIBLE.to_owned()),
-        Verdict::Invalid(reason) => Err(format!(
-            "the registry can't read it as JSON Schema draft 7: {reason}; change the event's `JsonSchema`"
-        )),
-    })
 }
 
 /// Names and responses come from outside, and must not control the terminal.

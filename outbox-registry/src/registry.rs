@@ -7,14 +7,16 @@ use anyhow::{Context, Result, anyhow, bail, ensure};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
-use ureq::Agent;
 use ureq::http::{HeaderValue, Method, Request, Uri};
 use ureq::tls::{Certificate, RootCerts, TlsConfig};
+use ureq::{Agent, Proxy};
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 const MEDIA_TYPE: &str = "application/vnd.schemaregistry.v1+json";
 const IN_PATH: &AsciiSet = &NON_ALPHANUMERIC.remove(b'.').remove(b'-').remove(b'_');
-const MAX_REASON_CHARS: usize = 300;
+const MAX_REASON_CHARS: usize = 1_000;
+/// The `error_code` of a schema that the registry can't parse. Other errors have the status 422 too.
+const INVALID_SCHEMA: u64 = 42201;
 const CREDENTIALS: &str =
     "set SCHEMA_REGISTRY_USER and SCHEMA_REGISTRY_PASSWORD, or SCHEMA_REGISTRY_TOKEN";
 
@@ -26,10 +28,13 @@ pub(crate) struct Registry {
     secrets: Vec<String>,
 }
 
+/// Each refusal has the registry's reason.
 pub(crate) enum Verdict {
     Accepted,
-    Incompatible,
+    Incompatible(String),
     Invalid(String),
+    /// The schema is not the cause. For example, the subject is read-only.
+    NotAllowed(String),
 }
 
 impl Registry {
@@ -40,11 +45,9 @@ impl Registry {
             !url.contains(['@', '?', '#']),
             "the URL has credentials or parameters; remove them, and {CREDENTIALS}"
         );
-        ensure!(
-            url.parse::<Uri>()
-                .is_ok_and(|url| matches!(url.scheme_str(), Some("http" | "https"))),
-            "invalid URL; write one such as https://registry.example.com"
-        );
+        let uri = (url.parse::<Uri>().ok())
+            .filter(|uri| matches!(uri.scheme_str(), Some("http" | "https")))
+            .context("invalid URL; write one such as https://registry.example.com")?;
         let [user, password, token] = ["USER", "PASSWORD", "TOKEN"].map(variable);
         let (header, secrets) = match (user?, password?, token?) {
             (None, None, None) => (None, Vec::new()),
@@ -76,6 +79,7 @@ impl Registry {
         };
         let settings = Agent::config_builder()
             .tls_config(TlsConfig::builder().root_certs(roots).build())
+            .proxy(proxy(&uri))
             .timeout_global(Some(TIMEOUT))
             .http_status_as_error(false)
             .max_redirects(0);
@@ -89,29 +93,36 @@ impl Registry {
     }
 
     /// Whether the subject has this schema in any version.
-    pub(crate) fn has(&self, subject: &str, schema: &str) -> Result<bool> {
-        self.is_found(self.send(Method::POST, ["subjects", subject, ""], Some(body(schema)))?)
+    pub(crate) fn has(&self, subject: &str, schema: &Value) -> Result<bool> {
+        let response = self.send(Method::POST, ["subjects", subject, ""], Some(body(schema)))?;
+        self.is_found(&response)
     }
 
-    pub(crate) fn exists(&self, subject: &str) -> Result<bool> {
-        self.is_found(self.send(Method::GET, ["subjects", subject, "/versions/latest"], None)?)
+    /// The subject's newest schema, or `None` for a new subject. A schema that is not JSON is `null`.
+    pub(crate) fn newest(&self, subject: &str) -> Result<Option<Value>> {
+        let response = self.send(Method::GET, ["subjects", subject, "/versions/latest"], None)?;
+        let text = response.1.get("schema").and_then(Value::as_str);
+        let schema = serde_json::from_str(text.unwrap_or_default()).unwrap_or_default();
+        Ok(self.is_found(&response)?.then_some(schema))
     }
 
     /// Compares the schema with the subject's newest one.
-    pub(crate) fn check(&self, subject: &str, schema: &str) -> Result<Verdict> {
-        if !self.exists(subject)? {
-            return Ok(Verdict::Accepted);
-        }
-        let path = ["compatibility/subjects", subject, "/versions/latest"];
+    pub(crate) fn check(&self, subject: &str, schema: &Value) -> Result<Verdict> {
+        // Without `verbose`, the response has no reason.
+        let path = [
+            "compatibility/subjects",
+            subject,
+            "/versions/latest?verbose=true",
+        ];
         let response = self.send(Method::POST, path, Some(body(schema)))?;
         match response.1.get("is_compatible").and_then(Value::as_bool) {
             Some(true) => Ok(Verdict::Accepted),
-            Some(false) => Ok(Verdict::Incompatible),
+            Some(false) => Ok(Verdict::Incompatible(self.reason(&response.1))),
             None => self.refusal(&response),
         }
     }
 
-    pub(crate) fn add(&self, subject: &str, schema: &str) -> Result<Verdict> {
+    pub(crate) fn add(&self, subject: &str, schema: &Value) -> Result<Verdict> {
         match self.send(
             Method::POST,
             ["subjects", subject, "/versions"],
@@ -172,23 +183,22 @@ impl Registry {
     }
 
     /// The codes 40401 to 40403 are a missing subject, version and schema. A wrong URL has none of them.
-    fn is_found(&self, response: (u16, Value)) -> Result<bool> {
-        match (
-            response.0,
-            response.1.get("error_code").and_then(Value::as_u64),
-        ) {
+    fn is_found(&self, response: &(u16, Value)) -> Result<bool> {
+        match (response.0, error_code(&response.1)) {
             (200, _) if response.1.get("id").is_some() => Ok(true),
             (404, Some(40401..=40403)) => Ok(false),
-            // The next request gets the verdict about an invalid schema.
+            // The request that adds or checks the schema gets the same refusal.
             (422, _) => Ok(false),
-            _ => Err(self.failure(&response)),
+            _ => Err(self.failure(response)),
         }
     }
 
     fn refusal(&self, response: &(u16, Value)) -> Result<Verdict> {
-        match response.0 {
-            409 => Ok(Verdict::Incompatible),
-            422 => Ok(Verdict::Invalid(self.reason(&response.1))),
+        let reason = self.reason(&response.1);
+        match (response.0, error_code(&response.1)) {
+            (409, _) => Ok(Verdict::Incompatible(reason)),
+            (422, Some(INVALID_SCHEMA)) => Ok(Verdict::Invalid(reason)),
+            (422, _) => Ok(Verdict::NotAllowed(reason)),
             _ => Err(self.failure(response)),
         }
     }
@@ -206,20 +216,41 @@ impl Registry {
         )
     }
 
+    /// An error has a `message`, and a check of compatibility has `messages`.
     fn reason(&self, body: &Value) -> String {
-        let message = body
+        let list = body.get("messages").and_then(Value::as_array);
+        let all = body
             .get("message")
-            .and_then(Value::as_str)
-            .unwrap_or("no message");
-        let hidden = (self.secrets.iter()).fold(message.to_owned(), |text, secret| {
-            text.replace(secret, "***")
-        });
+            .into_iter()
+            .chain(list.into_iter().flatten());
+        let message = match Vec::from_iter(all.filter_map(Value::as_str)).as_slice() {
+            [] => "no message".to_owned(),
+            all => all.join(", "),
+        };
+        let hidden =
+            (self.secrets.iter()).fold(message, |text, secret| text.replace(secret, "***"));
         hidden.chars().take(MAX_REASON_CHARS).collect()
     }
 }
 
-fn body(schema: &str) -> Value {
-    json!({ "schemaType": "JSON", "schema": schema })
+/// The proxy of the environment, unless `NO_PROXY` has the registry's host.
+fn proxy(registry: &Uri) -> Option<Proxy> {
+    let any = Proxy::try_from_env().filter(|proxy| !proxy.is_no_proxy(registry))?;
+    if registry.scheme_str() == Some("https") {
+        return Some(any);
+    }
+    // ureq would use `HTTPS_PROXY` for `http` too.
+    ["ALL_PROXY", "all_proxy", "HTTP_PROXY", "http_proxy"]
+        .into_iter()
+        .find_map(|name| Proxy::new(&env::var(name).ok()?).ok())
+}
+
+fn error_code(body: &Value) -> Option<u64> {
+    body.get("error_code")?.as_u64()
+}
+
+fn body(schema: &Value) -> Value {
+    json!({ "schemaType": "JSON", "schema": schema.to_string() })
 }
 
 /// A CI sets a secret that it lacks to an empty text, and a secret from a file often ends in a newline.

@@ -6,18 +6,24 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail, ensure};
 use serde::Deserialize;
-use serde_json::{Map, Value};
+use serde_json::Value;
+
+use crate::schema::Revision;
 
 const MAX_BYTES: u64 = 16 << 20;
 const FORMAT: &str = "outbox-contracts/1";
-/// The files leave it out, and a registry would assume another draft.
-const DRAFT: &str = "http://json-schema.org/draft-07/schema#";
 
-#[derive(PartialEq, Eq)]
 pub(crate) struct Subject {
     pub(crate) name: String,
-    /// What the newest release writes. `None` for an event without `JsonSchema`.
-    pub(crate) schema: Option<String>,
+    /// The newest one is last. Empty for an event without `JsonSchema`.
+    pub(crate) revisions: Vec<Revision>,
+}
+
+impl Subject {
+    /// What the newest release writes. Two services that share a subject may read it differently.
+    fn written(&self) -> Option<&Value> {
+        self.revisions.last().map(|newest| &newest.encode)
+    }
 }
 
 #[derive(Deserialize)]
@@ -29,14 +35,9 @@ struct Published {
     schemas: Vec<Revision>,
 }
 
-#[derive(Deserialize)]
-struct Revision {
-    encode: Value,
-}
-
 /// Reads all files before anything is published.
 pub(crate) fn read_all(folders: &[PathBuf], prefix: &str) -> Result<Vec<Subject>> {
-    let mut subjects = BTreeMap::new();
+    let mut subjects = BTreeMap::<_, Subject>::new();
     for folder in folders {
         let folder = folder.join("publishes");
         let entries = fs::read_dir(&folder).with_context(|| {
@@ -59,7 +60,7 @@ pub(crate) fn read_all(folders: &[PathBuf], prefix: &str) -> Result<Vec<Subject>
             })?;
             if subjects
                 .get(&subject.name)
-                .is_some_and(|other| *other != subject)
+                .is_some_and(|other| other.written() != subject.written())
             {
                 bail!(
                     "two files have different schemas for `{}`; publish each service with its own `--prefix`",
@@ -70,7 +71,7 @@ pub(crate) fn read_all(folders: &[PathBuf], prefix: &str) -> Result<Vec<Subject>
         }
     }
     ensure!(
-        subjects.values().any(|one| one.schema.is_some()),
+        subjects.values().any(|one| !one.revisions.is_empty()),
         "no published event has a schema; derive `JsonSchema` on the events, and write the contracts again"
     );
     Ok(subjects.into_values().collect())
@@ -82,19 +83,13 @@ fn read(path: &Path, prefix: &str) -> Result<Subject> {
         "it exceeds {MAX_BYTES} bytes"
     );
     let text = fs::read_to_string(path)?;
-    let mut file: Published = serde_json::from_str(text.trim_start_matches('\u{feff}'))?;
+    let file: Published = serde_json::from_str(text.trim_start_matches('\u{feff}'))?;
     ensure!(
         file.format == FORMAT,
         "its format is not `{FORMAT}`, so it may need a newer outbox-registry"
     );
-    let schema = file.schemas.pop().map(|newest| {
-        // The schema of any value is `true`.
-        let mut schema = newest.encode.as_object().cloned().unwrap_or_else(Map::new);
-        schema.insert("$schema".to_owned(), DRAFT.into());
-        let mut schema = Value::from(schema);
-        schema.sort_all_objects();
-        schema.to_string()
-    });
-    let name = format!("{prefix}{}.v{}", file.event, file.version);
-    Ok(Subject { name, schema })
+    Ok(Subject {
+        name: format!("{prefix}{}.v{}", file.event, file.version),
+        revisions: file.schemas,
+    })
 }

@@ -8,7 +8,7 @@ mod slow {
     use outbox_test_support::{eventually, required};
     use serde_json::{Value, json};
 
-    use crate::{contracts, run};
+    use crate::{contract, contracts, run};
 
     fn get(url: &str) -> Option<Value> {
         let agent = ureq::Agent::from(ureq::Agent::config_builder().proxy(None).build());
@@ -102,6 +102,29 @@ mod slow {
             publish(first.path(), &[]),
             (0, "order paid.v1: unchanged\n".to_owned())
         );
+
+        // Version 0.1.23 has required the optional field.
+        let fields = json!({ "id": id, "note": note });
+        let schema =
+            |required| json!({ "type": "object", "properties": fields, "required": required });
+        let (strict, relaxed) = (schema(json!(["id", "note"])), schema(json!(["id"])));
+        let old = contract(&[json!({ "encode": strict })]);
+        let new = contract(&[json!({ "encode": strict, "decode": relaxed })]);
+        let done = |text| (0, format!("paid.v1: {text}\n"));
+        assert_eq!(publish(old.path(), &[]), done("published"));
+        let rule = json!({ "compatibility": "FORWARD" }).to_string();
+        let request = agent.put(format!("{url}/config/paid.v1"));
+        request.content_type("application/json").send(rule).unwrap();
+        let (code, text) = publish(new.path(), &["--compatibility", "FORWARD"]);
+        assert!(
+            code == 0 && text.contains("`--compatibility BACKWARD`"),
+            "{text}"
+        );
+        assert_eq!(
+            publish(new.path(), &["--compatibility", "BACKWARD"]),
+            done("published")
+        );
+        assert_eq!(publish(new.path(), &[]), done("unchanged"));
 
         let (code, text) = run(
             &example,

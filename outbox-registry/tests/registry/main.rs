@@ -8,11 +8,16 @@
 
 mod apicurio;
 mod mistakes;
+mod mock;
+mod refusals;
+mod schemas;
 
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use schemars::JsonSchema;
+use schemars::generate::SchemaSettings;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -40,5 +45,33 @@ fn contracts(events: &[(&str, Value)]) -> TempDir {
         let text = format!("\u{feff}{file:#}").replace('\n', "\r\n");
         fs::write(folder.path().join(format!("publishes/{number}.json")), text).unwrap();
     }
+    folder
+}
+
+/// The schemas of a type, as `outbox-contracts` stores them.
+fn revision<T: JsonSchema>() -> Value {
+    let [encode, decode] = [
+        SchemaSettings::for_serialize,
+        SchemaSettings::for_deserialize,
+    ]
+    .map(|direction| {
+        let settings =
+            direction(SchemaSettings::draft07()).with(|all| all.inline_subschemas = true);
+        let mut schema = settings.into_generator().into_root_schema_for::<T>();
+        schema.remove("title");
+        schema
+    });
+    json!({ "encode": encode, "decode": decode })
+}
+
+/// A folder with the subject `paid.v1`, whose type has had these revisions.
+fn contract(revisions: &[Value]) -> TempDir {
+    let folder = contracts(&[]);
+    let file = json!({ "format": "outbox-contracts/1", "event": "paid", "version": 1, "schemas": revisions });
+    fs::write(
+        folder.path().join("publishes/paid.v1.json"),
+        file.to_string(),
+    )
+    .unwrap();
     folder
 }

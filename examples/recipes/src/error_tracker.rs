@@ -3,16 +3,20 @@
 //! Add it to your subscriber: `registry().with(error_tracker::layer(|failure| ..))`. Give the other layers filters of
 //! their own, because a global filter above `INFO` turns the spans off.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::fmt::Debug;
+use std::sync::{Mutex, PoisonError};
 
-use tracing::Subscriber;
 use tracing::field::{Field, Visit};
 use tracing::span::{Attributes, Id, Record};
+use tracing::{Level, Subscriber};
 use tracing_subscriber::Layer;
-use tracing_subscriber::filter::filter_fn;
+use tracing_subscriber::filter::dynamic_filter_fn;
 use tracing_subscriber::layer::Context;
 use tracing_subscriber::registry::LookupSpan;
+
+/// The number of reported messages that the layer remembers.
+const REMEMBERED: usize = 1_000;
 
 /// It has no payload. `outbox messages list --correlation-id` finds the message, with the text of its error.
 #[derive(Debug)]
@@ -32,13 +36,36 @@ pub fn layer<S>(report: impl Fn(Failure) + Send + Sync + 'static) -> impl Layer<
 where
     S: Subscriber + for<'a> LookupSpan<'a>,
 {
-    Tracker(report).with_filter(filter_fn(|span| {
+    // Keep the filter dynamic. sqlx asks the crate `log` after each query whether it is enabled. If `init` forwards that
+    // question, tracing-subscriber applies its answer to the next span too, unless a filter is dynamic.
+    let filter = dynamic_filter_fn(|span, _| {
         span.target().starts_with("outbox_runtime")
             && matches!(span.name(), "handle" | "external_call")
-    }))
+    });
+    let reported = Mutex::default();
+    Tracker { report, reported }.with_filter(filter.with_max_level_hint(Level::INFO))
 }
 
-struct Tracker<F>(F);
+struct Tracker<F> {
+    report: F,
+    /// The consumer and the message id of the latest reports.
+    reported: Mutex<VecDeque<(String, String)>>,
+}
+
+impl<F: Fn(Failure)> Tracker<F> {
+    /// A first attempt can fail twice: after a failed commit, the runtime repeats it to find out whether it was stored.
+    fn report_once(&self, failure: Failure) {
+        let key = (failure.consumer.clone(), failure.message_id.clone());
+        let mut reported = self.reported.lock().unwrap_or_else(PoisonError::into_inner);
+        if reported.contains(&key) {
+            return;
+        }
+        reported.truncate(REMEMBERED - 1);
+        reported.push_front(key);
+        drop(reported);
+        (self.report)(failure);
+    }
+}
 
 impl<S, F> Layer<S> for Tracker<F>
 where
@@ -66,7 +93,7 @@ where
         }
         let span = context.span(id);
         if let Some(fields) = span.and_then(|span| span.extensions_mut().remove::<Fields>()) {
-            (self.0)(Failure {
+            self.report_once(Failure {
                 consumer: fields.get("outbox.consumer") + &fields.get("outbox.call.name"),
                 correlation_id: fields.get("messaging.message.conversation_id"),
                 message_id: fields.get("messaging.message.id"),

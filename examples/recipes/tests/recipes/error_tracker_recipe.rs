@@ -8,9 +8,12 @@ use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 use outbox_test_support::eventually;
-use recipes::error_tracker::{Failure, layer};
+use recipes::error_tracker::{self, Failure};
 use sqlx::{PgPool, Postgres};
-use tracing_subscriber::layer::SubscriberExt;
+use tracing::level_filters::LevelFilter;
+use tracing_log::{AsLog, LogTracer, log};
+use tracing_subscriber::EnvFilter;
+use tracing_subscriber::prelude::*;
 
 const ORDERS: i64 = 200;
 
@@ -49,14 +52,40 @@ async fn mail(event: &Ordered, runs: State<Runs>) -> Result<(), CallError> {
     runs.run("mail", event).map_err(CallError::not_sent)
 }
 
+/// The commit of each tenth order always fails.
+#[idempotent_handler(consumer = "ship", key = "{event.id}")]
+async fn ship(event: &Ordered, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+    let insert = sqlx::query("INSERT INTO parcels VALUES ($1, $2)").bind(event.id);
+    let part_of = (event.id % 10 == 9).then_some(-1_i64);
+    insert
+        .bind(part_of)
+        .execute(uow.connection().await?)
+        .await?;
+    Ok(())
+}
+
+fn install(report: impl Fn(Failure) + Send + Sync + 'static) {
+    // ANCHOR: install
+    let log = tracing_subscriber::fmt::layer().with_filter(EnvFilter::new("warn,shop=debug"));
+    tracing_subscriber::registry()
+        .with(log)
+        .with(error_tracker::layer(report)) // `report` passes a `Failure` to your tracker
+        .init();
+    // ANCHOR_END: install
+    // With the default features of tracing-subscriber, `init` does this too. Here, they would change all other packages.
+    let _ = log::set_logger(Box::leak(Box::new(LogTracer::new())));
+    log::set_max_level(LevelFilter::current().as_log());
+}
+
 /// Under a backlog, messages share their commits, and the log reports few of the failures.
 #[ignore = "needs PostgreSQL"]
 #[sqlx::test]
 async fn each_failing_message_of_a_backlog_is_reported_once(pool: PgPool) -> anyhow::Result<()> {
     let reports = Arc::new(Mutex::new(Vec::new()));
     let sink = Arc::clone(&reports);
-    let tracker = layer(move |failure: Failure| sink.lock().unwrap().push(failure));
-    tracing::subscriber::set_global_default(tracing_subscriber::registry().with(tracker))?;
+    install(move |failure| sink.lock().unwrap().push(failure));
+    let parcels = "CREATE TABLE parcels (id bigint PRIMARY KEY, part_of bigint REFERENCES parcels INITIALLY DEFERRED)";
+    sqlx::raw_sql(parcels).execute(&pool).await?;
     let outbox = Outbox::new(
         "shop",
         PgPool::connect_with((*pool.connect_options()).clone()).await?,
@@ -79,9 +108,10 @@ async fn each_failing_message_of_a_backlog_is_reported_once(pool: PgPool) -> any
         .database_broker()
         .state(Runs::default());
     let running = app.consumer_options(options).start().await?;
-    let handled =
-        || sqlx::query_scalar::<_, i64>("SELECT count(*) FROM inbox_message").fetch_one(&pool);
-    eventually!(handled().await? == 2 * ORDERS);
+    let count = |sql: &'static str| sqlx::query_scalar::<_, i64>(sql).fetch_one(&pool);
+    let failed = "SELECT count(*) FROM outbox_parked WHERE consumer = 'ship' AND attempts > 0";
+    eventually!(count(failed).await? == ORDERS / 10);
+    eventually!(count("SELECT count(*) FROM inbox_message").await? == 3 * ORDERS - ORDERS / 10);
     running.shutdown().await?;
     outbox.pool().close().await;
 
@@ -97,10 +127,8 @@ async fn each_failing_message_of_a_backlog_is_reported_once(pool: PgPool) -> any
             .step_by(10)
             .map(move |id| format!("{start} order-{id:03}"))
     };
-    assert_eq!(
-        found,
-        Vec::from_iter(of("book transient").chain(of("mail not_sent")))
-    );
+    let expected = ["book transient", "mail not_sent", "ship transient"];
+    assert_eq!(found, Vec::from_iter(expected.into_iter().flat_map(of)));
     assert!(!format!("{reports:?}").contains("secret"));
     Ok(())
 }

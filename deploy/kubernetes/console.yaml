@@ -16,6 +16,7 @@ spec:
           args: ["console", "--listen=0.0.0.0:8080", "--user-header=X-Forwarded-Email"]
           envFrom:
             # With the keys OUTBOX_DATABASE and OUTBOX_CONSOLE_SECRET.
+            # If a service has a schema, its URL needs it: ?outbox_schema=messaging
             - secretRef: { name: outbox-console }
           ports:
             - { name: http, containerPort: 8080 }

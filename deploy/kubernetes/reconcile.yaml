@@ -26,6 +26,7 @@ spec:
               envFrom:
                 # The service's configuration. OUTBOX_DATABASE adds the databases of the services whose events it handles.
                 # Their consumers are checked too. Link their handlers, or a duplicate that they skip fails the job.
+                # If a service has a schema, its URL needs it: ?outbox_schema=messaging
                 - secretRef: { name: outbox-reconcile }
               securityContext:
                 runAsNonRoot: true

@@ -17,6 +17,7 @@ spec:
           image: registry.example/outbox:0.1.23
           envFrom:
             # With the keys OUTBOX_DATABASE and OUTBOX_BROKER.
+            # If a service has a schema, its URL needs it: ?outbox_schema=messaging
             - secretRef: { name: outbox-relay }
           env:
             - { name: OUTBOX_RELAY_SHUTDOWN_DEADLINE, value: 20s }

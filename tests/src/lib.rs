@@ -51,7 +51,7 @@ pub use old_release::build_old_program;
 pub use outbox_test_support::by_tier;
 pub use partitioned_broker::PartitionedBroker;
 #[cfg(feature = "postgres")]
-pub use postgres::{postgres, postgres_on};
+pub use postgres::{postgres, postgres_on, postgres_with_schema};
 pub use recording_publisher::RecordingPublisher;
 pub use released::Release;
 #[cfg(feature = "postgres")]

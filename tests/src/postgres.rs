@@ -21,6 +21,15 @@ pub async fn postgres_on(server: &str) -> Fixture<Postgres> {
     Fixture::new(pool, url).await
 }
 
+/// Like [`postgres_on`], but the outbox is in the schema `messaging`, as in the book.
+pub async fn postgres_with_schema(server: &str) -> Fixture<Postgres> {
+    let (pool, url) = create_on(server, Tables::None).await;
+    let outbox = Outbox::builder("test", pool.clone()).schema("messaging");
+    let outbox = outbox.build().expect("a valid name");
+    outbox.migrate().await.expect("the migration succeeds");
+    Fixture { pool, outbox, url }
+}
+
 enum Tables {
     None,
     Migrated,

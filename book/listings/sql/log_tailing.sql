@@ -1,3 +1,4 @@
 -- ANCHOR: publication
-CREATE PUBLICATION outbox_wake FOR TABLE outbox_message (id) WITH (publish = 'insert');
+CREATE PUBLICATION outbox_wake FOR TABLE messaging.outbox_message (id)
+    WITH (publish = 'insert');
 -- ANCHOR_END: publication

@@ -1,2 +1,3 @@
 pg_restore "$PART.dump" --dbname "$DATABASE_URL" --no-owner --single-transaction &&
-psql "$DATABASE_URL" -Atc "SELECT event_type, payload FROM $PART WHERE correlation_id = 'order-7'"
+psql "$DATABASE_URL" -Atc \
+    "SELECT event_type, payload FROM messaging.$PART WHERE correlation_id = 'order-7'"

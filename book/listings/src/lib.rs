@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use outbox_test_generics as _;
 use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePool};
-use sqlx::{AssertSqlSafe, PgPool};
+use sqlx::{AssertSqlSafe, ConnectOptions, PgPool};
 use tempfile::TempDir;
 
 /// An SQLite database in a folder that goes with it.
@@ -54,4 +54,25 @@ pub async fn postgres(schema: &str, sql: &'static str) -> PgPool {
         .expect("a schema");
     sqlx::raw_sql(sql).execute(&pool).await.expect("tables");
     pool
+}
+
+/// A new database on the test server's PostgreSQL, for listings that name the schema `messaging`.
+///
+/// Its owner is a new role with the same name, which the pool uses. Unlike the server's own role, it is no superuser.
+pub async fn postgres_database() -> PgPool {
+    static NEXT: AtomicU32 = AtomicU32::new(0);
+    let options: PgConnectOptions =
+        (outbox_test_support::postgres_url().parse()).expect("the server's address");
+    let mut server = options.connect().await.expect("the test server");
+    let number = NEXT.fetch_add(1, Ordering::Relaxed);
+    let name = format!("book_{}_{number}", std::process::id());
+    for create in [
+        format!("CREATE ROLE {name} LOGIN PASSWORD 'book'"),
+        format!("CREATE DATABASE {name} OWNER {name}"),
+    ] {
+        let create = sqlx::raw_sql(AssertSqlSafe(create));
+        create.execute(&mut server).await.expect("a database");
+    }
+    let options = options.database(&name).username(&name).password("book");
+    PgPool::connect_with(options).await.expect("the database")
 }

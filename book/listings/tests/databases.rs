@@ -3,7 +3,7 @@
 use std::error::Error as StdError;
 use std::path::Path;
 
-use book_listings::{SqliteFile, postgres};
+use book_listings::{SqliteFile, postgres, postgres_database};
 use outbox_runtime::Error;
 use outbox_runtime::app::App;
 use outbox_runtime::inbox::ConsumerOptions;
@@ -203,32 +203,20 @@ async fn a_renamed_service_keeps_its_group() -> Result<(), Box<dyn StdError>> {
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn a_schema_holds_the_tables_on_postgres() -> Result<(), Box<dyn StdError>> {
-    let pool = postgres("schema", "").await;
-    let messaging = format!("messaging_{}", std::process::id());
-    let messaging = messaging.as_str();
+    let pool = postgres_database().await;
     let outbox = Outbox::builder("house", pool.clone())
-        .schema(messaging)
+        .schema("messaging")
         .build()?;
     outbox.migrate().await?; // creates the schema too
     switch(&outbox).await?;
-    foreign_writer(&pool, messaging).await
-}
-
-/// What a trigger, or a program in another language, would do.
-async fn foreign_writer(pool: &PgPool, schema: &str) -> Result<(), Box<dyn StdError>> {
-    let search_path = format!("SET LOCAL search_path TO {schema}");
-    let mut transaction = pool.begin().await?;
-    sqlx::raw_sql(sqlx::AssertSqlSafe(search_path))
-        .execute(&mut *transaction)
-        .await?;
+    // What a trigger, or a program in another language, would do.
     sqlx::raw_sql(include_str!("../sql/foreign_writer.sql"))
-        .execute(&mut *transaction)
+        .execute(&pool)
         .await?;
-    let row = sqlx::query("SELECT count(*) FROM outbox_message")
-        .fetch_one(&mut *transaction)
+    let row = sqlx::query("SELECT count(*) FROM messaging.outbox_message")
+        .fetch_one(&pool)
         .await?;
     assert_eq!(row.get::<i64, _>(0), 2);
-    transaction.commit().await?;
     Ok(())
 }
 

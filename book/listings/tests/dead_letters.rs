@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use book_listings::postgres;
+use book_listings::postgres_database;
 use outbox_runtime::Message;
 use outbox_runtime::broker::{PublishError, Publisher};
 use outbox_runtime::dead_letters::{
@@ -34,8 +34,8 @@ type TestResult = Result<(), Box<dyn std::error::Error>>;
 
 /// A house with three dead letters, and no relay that runs any more.
 async fn house() -> Result<Outbox<Postgres>, Box<dyn std::error::Error>> {
-    let pool = postgres("dead_letters", "").await;
-    let outbox = Outbox::new("house", pool);
+    let pool = postgres_database().await;
+    let outbox = Outbox::builder("house", pool).schema("messaging").build()?;
     outbox.migrate().await?;
     for on in [true, false, true] {
         let mut uow = outbox.begin(MessageContext::new()).await?;
@@ -181,9 +181,11 @@ async fn the_share_of_successful_requeues_is_counted() -> TestResult {
     }
     assert_eq!(give_up(&dead_letters).await?, 1);
     assert_eq!(share().await?, Some(2.0 / 6.0));
-    sqlx::raw_sql("UPDATE outbox_operator_note SET noted_at = now() - interval '31 days'")
-        .execute(outbox.pool())
-        .await?;
+    sqlx::raw_sql(
+        "UPDATE messaging.outbox_operator_note SET noted_at = now() - interval '31 days'",
+    )
+    .execute(outbox.pool())
+    .await?;
     assert_eq!(share().await?, None);
     Ok(())
 }

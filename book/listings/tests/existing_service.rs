@@ -2,7 +2,7 @@
 
 use std::error::Error as StdError;
 
-use book_listings::{SqliteFile, postgres};
+use book_listings::{SqliteFile, postgres_database};
 use outbox_runtime::app::RunningApp;
 use outbox_runtime::broker::{
     BoxError, BrokerOptions, ForeignEvent, ForeignTopic, Publisher, RawMessage,
@@ -38,10 +38,10 @@ mod on_sqlite {
     static MIGRATIONS: Migrator = sqlx::migrate!("sql/shop/sqlite");
     const HANDLED_KEYS: &str = include_str!("../sql/handled_keys/sqlite.sql");
 
-    /// A new database, and what removes it when it is dropped.
-    async fn database(_name: &str) -> (Pool<Db>, SqliteFile) {
+    /// An outbox in a new database, and what removes that when it is dropped.
+    async fn database() -> (Outbox<Db>, SqliteFile) {
         let file = SqliteFile::with_tables("").await;
-        (file.pool.clone(), file)
+        (Outbox::new("shop", file.pool.clone()), file)
     }
 
     include!("existing_service/steps.rs");
@@ -72,9 +72,13 @@ mod on_postgres {
     static MIGRATIONS: Migrator = sqlx::migrate!("sql/shop/postgres");
     const HANDLED_KEYS: &str = include_str!("../sql/handled_keys/postgres.sql");
 
-    /// A new schema.
-    async fn database(name: &str) -> (Pool<Db>, ()) {
-        (postgres(name, "").await, ())
+    /// An outbox in a new database.
+    async fn database() -> (Outbox<Db>, ()) {
+        let builder = Outbox::builder("shop", postgres_database().await);
+        (
+            builder.schema("messaging").build().expect("a valid name"),
+            (),
+        )
     }
 
     include!("existing_service/steps.rs");
@@ -84,7 +88,7 @@ mod on_postgres {
     #[tokio::test]
     #[ignore = "needs PostgreSQL"]
     async fn a_new_column_breaks_prepared_statements() -> Result<(), Box<dyn StdError>> {
-        let (pool, ()) = database("columns").await;
+        let pool = postgres_database().await;
         MIGRATIONS.run_to(10, &pool).await?;
         let mut connection = pool.acquire().await?;
         let orders = "SELECT * FROM orders";

@@ -10,7 +10,7 @@ use outbox_tests::{Fixture, postgres_on};
 use sqlx::Postgres;
 
 use crate::command::{command, outbox};
-use crate::{INSERT, args, options, terminate};
+use crate::{args, insert_without_schema, options, terminate};
 
 const SLOTS: &str = "SELECT count(*) FROM pg_replication_slots";
 const STREAMS: &str = "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'";
@@ -29,7 +29,7 @@ fn relay(env: &BrokerEnv<Nats>) -> String {
 
 async fn assert_publishes(fixture: &Fixture<Postgres>, member: &mut Member) {
     fixture.wait_for(STREAMS, 1).await;
-    fixture.run_sql(INSERT).await;
+    fixture.run_sql(&insert_without_schema()).await;
     assert_eq!(member.take().await.payload, r#"{"on":true}"#);
 }
 
@@ -71,7 +71,10 @@ async fn no_slot_remains_after_sigterm_or_sigkill_on_nats() {
 
     // The creation of the slot waits for this transaction.
     let mut open = fixture.pool.begin().await.unwrap();
-    sqlx::raw_sql(INSERT).execute(&mut *open).await.unwrap();
+    sqlx::raw_sql(sqlx::AssertSqlSafe(insert_without_schema()))
+        .execute(&mut *open)
+        .await
+        .unwrap();
     let mut running = command(&fixture.url, &with_flag).spawn().unwrap();
     fixture.wait_for(SLOTS, 1).await;
     running.kill().await.unwrap();

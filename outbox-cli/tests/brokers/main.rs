@@ -16,15 +16,15 @@ use std::time::Duration;
 
 use outbox_runtime::broker::{BrokerOptions, Subscription};
 use outbox_servers::Kind;
-use outbox_test_support::eventually;
+use outbox_test_support::{eventually, postgres_url};
 use outbox_tests::brokers::TestBroker;
 use outbox_tests::brokers::suite::{BrokerEnv, Member, event};
-use outbox_tests::{Fixture, TestDatabase};
+use outbox_tests::{Fixture, TestDatabase, postgres_with_schema};
 use serde_json::{Value, json};
 use tokio::io::{AsyncBufReadExt, BufReader};
 use tokio::process::{Child, Command};
 
-use crate::command::{command, outbox};
+use crate::command::{command, outbox, with_parameter};
 
 const INSERT: &str = include_str!("../../../book/listings/sql/foreign_writer.sql");
 const SQLITE_TRIGGER: &str = include_str!("../../../book/listings/sql/relay/sqlite.sql");
@@ -40,7 +40,7 @@ macro_rules! on_broker {
             #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             #[ignore = "needs a broker and PostgreSQL"]
             async fn the_relay_publishes_rows_of_other_writers_on_postgres() {
-                relay::<$broker, _>(outbox_tests::postgres().await).await;
+                relay::<$broker, _>(postgres_with_schema(&postgres_url()).await).await;
             }
 
             #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -118,7 +118,7 @@ async fn the_command_uses_the_routing_of_the_app_on_nats() {
         refused.check(2, &["topic LampSwitched=lamps", "--change-routing"]);
     }
     let mut member = Member::join(&broker, "tracking", &["LampSwitched"]).await;
-    fixture.run_sql(INSERT).await;
+    fixture.run_sql(&insert_without_schema()).await;
     let running = command(&fixture.url, &relay).spawn().unwrap();
     assert_eq!(member.take().await.payload, r#"{"on":true}"#);
     terminate(running).await;
@@ -148,6 +148,10 @@ async fn without_an_app_the_last_routing_of_the_command_counts_on_nats() {
     assert_eq!(stored.namespace, env.topics.namespace());
 }
 
+fn insert_without_schema() -> String {
+    INSERT.replace("messaging.", "")
+}
+
 fn args<B>(env: &BrokerEnv<B>) -> String {
     format!(
         "--broker {} --namespace {} --partitions 4",
@@ -175,16 +179,18 @@ async fn relay<B: TestBroker, DB: TestDatabase>(fixture: Fixture<DB>) {
     let env = BrokerEnv::<B>::shared();
     let broker = env.broker_with(options(&env));
     let mut member = Member::join(&broker, "tracking", &["LampSwitched", "ParcelMoved"]).await;
-    let is_sqlite = fixture.url.starts_with("sqlite");
-    fixture
-        .run_sql(if is_sqlite {
-            SQLITE_TRIGGER
-        } else {
-            POSTGRES_TRIGGER
-        })
-        .await;
-    fixture.run_sql(INSERT).await;
-    let relay = command(&fixture.url, &format!("relay {}", args(&env)))
+    let names = fixture.outbox.names();
+    let (trigger, insert, url) = match DB::NAME {
+        "SQLite" => (SQLITE_TRIGGER, insert_without_schema(), fixture.url.clone()),
+        _ => (
+            POSTGRES_TRIGGER,
+            INSERT.to_owned(),
+            with_parameter(&fixture.url, "outbox_schema=messaging"),
+        ),
+    };
+    fixture.run_sql(trigger).await;
+    fixture.run_sql(&insert).await;
+    let relay = command(&url, &format!("relay {}", args(&env)))
         .spawn()
         .unwrap();
     let first = member.take().await;
@@ -222,17 +228,19 @@ async fn relay<B: TestBroker, DB: TestDatabase>(fixture: Fixture<DB>) {
 
     // The broker never sees this row, so the cause does not name it.
     let invalid = "INSERT INTO outbox_message (event_type, payload) VALUES ('', '{}')";
-    fixture.run_sql(invalid).await;
+    fixture.run_sql(&names.render(invalid)).await;
     let dead = "SELECT count(*) FROM outbox_parked WHERE state = 'dead'";
-    fixture.wait_for(dead, 1).await;
+    fixture.wait_for(&names.render(dead), 1).await;
     assert_eq!(
-        fixture.texts("SELECT last_cause FROM outbox_parked").await,
+        fixture
+            .texts(&names.render("SELECT last_cause FROM outbox_parked"))
+            .await,
         ["the event type is empty; set it in the row of the outbox"]
     );
     terminate(relay).await;
     assert_eq!(
         fixture
-            .number("SELECT count(owner) FROM outbox_shard")
+            .number(&names.render("SELECT count(owner) FROM outbox_shard"))
             .await,
         0
     );

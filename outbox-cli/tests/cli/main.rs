@@ -24,6 +24,7 @@ mod messages;
 #[cfg(all(feature = "mysql", feature = "console"))]
 mod mysql;
 mod order;
+mod pages;
 mod parcels;
 mod passwords;
 mod pause;

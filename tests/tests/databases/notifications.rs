@@ -19,9 +19,13 @@ async fn the_documented_notification_wakes_the_relay() {
     let named = Outbox::builder("house", fixture.pool.clone());
     let named = named.schema("messaging").prefix("house_").build().unwrap();
     named.migrate().await.unwrap();
+    let usual = Outbox::builder("shop", fixture.pool.clone());
+    let usual = usual.schema("messaging").build().unwrap();
+    usual.migrate().await.unwrap();
     let mut statements = LISTING.lines().filter(|line| !line.starts_with("--"));
     for (outbox, table) in [
         (&fixture.outbox, "outbox_message"),
+        (&usual, "messaging.outbox_message"),
         (&named, "messaging.house_outbox_message"),
     ] {
         let notify = statements.next().unwrap();

@@ -4,7 +4,7 @@ CREATE TABLE parcels (id text PRIMARY KEY, status text NOT NULL);
 CREATE FUNCTION parcel_moved() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     -- The UPDATE has locked the parcel, which keeps its events in order.
-    INSERT INTO outbox_message
+    INSERT INTO messaging.outbox_message
         (event_type, aggregate_type, aggregate_id, correlation_id, producer, payload)
     VALUES ('ParcelMoved', 'Parcel', NEW.id, NEW.id, 'shipping',
         json_build_object('status', NEW.status));

@@ -75,8 +75,8 @@ async fn run_old_publisher(pool: &Pool<Db>, broker: &InProcessBroker) -> Result<
 }
 
 async fn an_existing_transaction_publishes_events() -> Result<(), Box<dyn StdError>> {
-    let (pool, _guard) = database("events").await;
-    let outbox = Outbox::new("shop", pool.clone());
+    let (outbox, _guard) = database().await;
+    let pool = outbox.pool().clone();
     migrate(&outbox).await?;
     let id = place(&pool, &register(&outbox).await?).await?;
     // In a task, like the handler of a web server.
@@ -85,8 +85,9 @@ async fn an_existing_transaction_publishes_events() -> Result<(), Box<dyn StdErr
         async move { pay(&pool, &outbox, id).await }
     });
     paying.await??;
+    let sql = "SELECT event_type, aggregate_id, sequence FROM outbox_message";
     let events: Vec<(String, String, i64)> =
-        sqlx::query_as("SELECT event_type, aggregate_id, sequence FROM outbox_message")
+        sqlx::query_as(AssertSqlSafe(outbox.names().render(sql)))
             .fetch_all(&pool)
             .await?;
     // Version 1 is the new order, and the trigger has counted the UPDATE as version 2.
@@ -95,8 +96,8 @@ async fn an_existing_transaction_publishes_events() -> Result<(), Box<dyn StdErr
 }
 
 async fn the_old_release_writes_beside_the_new_one() -> Result<(), Box<dyn StdError>> {
-    let (pool, _guard) = database("beside").await;
-    let outbox = Outbox::new("shop", pool.clone());
+    let (outbox, _guard) = database().await;
+    let pool = outbox.pool().clone();
     migrate(&outbox).await?;
     let id = CustomerId::from(Uuid::from_u128(7));
     sqlx::query("INSERT INTO customers (id, city) VALUES ($1, 'Oslo')")
@@ -126,7 +127,8 @@ async fn the_old_release_writes_beside_the_new_one() -> Result<(), Box<dyn StdEr
             .fetch_one(&pool)
             .await?;
     assert_eq!(stored, ("Rome".to_owned(), false, 4));
-    let events: i64 = sqlx::query_scalar("SELECT count(*) FROM outbox_message")
+    let sql = outbox.names().render("SELECT count(*) FROM outbox_message");
+    let events: i64 = sqlx::query_scalar(AssertSqlSafe(sql))
         .fetch_one(&pool)
         .await?;
     assert_eq!(events, 1);
@@ -135,8 +137,12 @@ async fn the_old_release_writes_beside_the_new_one() -> Result<(), Box<dyn StdEr
 
 /// The framework's migrations as a part of the service's own.
 async fn one_tool_runs_all_migrations() -> Result<(), Box<dyn StdError>> {
-    let (pool, _guard) = database("migrations").await;
-    let outbox = Outbox::new("shop", pool.clone());
+    let (outbox, _guard) = database().await;
+    let pool = outbox.pool().clone();
+    if let Some(schema) = outbox.names().schema() {
+        let create = format!("CREATE SCHEMA IF NOT EXISTS {schema}");
+        sqlx::raw_sql(AssertSqlSafe(create)).execute(&pool).await?;
+    }
     let ours = outbox.migrations().into_iter().map(|migration| {
         let sql = AssertSqlSafe(migration.sql.into_owned()).into_sql_str();
         let (version, name) = (migration.version, migration.name.into());
@@ -151,8 +157,8 @@ async fn one_tool_runs_all_migrations() -> Result<(), Box<dyn StdError>> {
 }
 
 async fn a_hand_written_outbox_is_replaced_while_it_runs() -> Result<(), Box<dyn StdError>> {
-    let (pool, _guard) = database("replace").await;
-    let outbox = Outbox::new("shop", pool.clone());
+    let (outbox, _guard) = database().await;
+    let pool = outbox.pool().clone();
     outbox.migrate().await?;
     MIGRATIONS.run_to(20, &pool).await?; // the next one copies the events
     sqlx::raw_sql("CREATE TABLE invoices (order_id bigint PRIMARY KEY, version bigint NOT NULL)")

@@ -4,15 +4,16 @@ use std::ops::RangeInclusive;
 use std::process::Command;
 use std::time::Duration;
 
+use book_listings::postgres_database;
 use outbox_runtime::Message;
 use outbox_runtime::broker::{PublishError, Publisher};
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Keep, Retention};
 use outbox_servers::{Kind, command};
 use outbox_test_support::{eventually, postgres_url};
-use sqlx::AssertSqlSafe;
+use sqlx::{AssertSqlSafe, Postgres};
 
-use crate::{TestResult, outbox};
+use crate::{TestResult, with_tables};
 
 /// Values for the required columns of all archives. Only `archived_at` is recent.
 const ROW: &str = r#"{
@@ -24,14 +25,20 @@ const ROW: &str = r#"{
     "parked_at": "epoch", "discarded_at": "epoch", "noted_at": "epoch"
 }"#;
 
+async fn outbox() -> TestResult<Outbox<Postgres>> {
+    let pool = with_tables(postgres_database().await).await?;
+    let outbox = Outbox::builder("shop", pool).schema("messaging").build()?;
+    outbox.migrate().await?;
+    Ok(outbox)
+}
+
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn each_archive_keeps_its_rows_for_a_year() -> TestResult {
     let outbox = outbox().await?;
-    outbox.migrate().await?;
     let pool = outbox.pool();
-    let sql = "SELECT tablename::text FROM pg_tables
-               WHERE schemaname = current_schema() AND tablename LIKE '%archive'";
+    let sql = "SELECT 'messaging.' || tablename FROM pg_tables
+               WHERE schemaname = 'messaging' AND tablename LIKE '%archive'";
     let tables: Vec<String> = sqlx::query_scalar(sql).fetch_all(pool).await?;
     assert_eq!(tables.len(), 5);
     for table in tables {
@@ -67,19 +74,19 @@ impl Publisher for Sink {
 #[ignore = "needs PostgreSQL"]
 async fn a_part_is_dumped_dropped_and_restored_while_retention_runs() -> TestResult {
     let outbox = outbox().await?;
-    outbox.migrate().await?;
     let (pool, folder) = (outbox.pool(), tempfile::tempdir()?);
-    let schema: String = sqlx::query_scalar("SELECT current_schema()::text")
-        .fetch_one(pool)
-        .await?;
+    // An administrator runs the scripts, and not the service's role.
+    let server = postgres_url();
+    let (address, _) = server.rsplit_once('/').ok_or("the URL has no database")?;
+    let options = pool.connect_options();
+    let url = format!("{address}/{}", options.get_database().unwrap_or_default());
     let programs = Kind::Postgres.program()?.canonicalize()?.with_file_name("");
     let shell = |script: &str| {
         let mut bash = Command::new("bash");
         bash.args(["-c", &format!("PATH={programs:?}:$PATH; {script}")])
             .current_dir(&folder);
-        bash.env("DATABASE_URL", postgres_url())
+        bash.env("DATABASE_URL", &url)
             .envs([("PART", "event_archive_1"), ("STORAGE", "storage")]);
-        bash.env("PGOPTIONS", format!("-c search_path={schema}"));
         command::capture(bash.env("SQL", concat!(env!("CARGO_MANIFEST_DIR"), "/sql")))
     };
     let add_part = |number: i64| {
@@ -99,7 +106,8 @@ async fn a_part_is_dumped_dropped_and_restored_while_retention_runs() -> TestRes
         Ok::<_, Error>(())
     };
     let parts = async || {
-        let sql = "SELECT tableoid::regclass || ' ' || count(*) FROM outbox_message_archive GROUP BY tableoid ORDER BY 1";
+        let sql = "SELECT relname || ' ' || count(*) FROM messaging.outbox_message_archive AS event
+                   JOIN pg_class ON oid = event.tableoid GROUP BY relname ORDER BY 1";
         sqlx::query_scalar::<_, String>(sql).fetch_all(pool).await
     };
     let soon = Duration::from_millis(50);
@@ -116,8 +124,15 @@ async fn a_part_is_dumped_dropped_and_restored_while_retention_runs() -> TestRes
     raise(6..=12).await?;
     add_part(1)?;
     add_part(2)?;
+    let foreign = "SELECT count(*) FROM pg_tables WHERE schemaname = 'messaging' AND tableowner <> current_user";
+    assert_eq!(
+        sqlx::query_scalar::<_, i64>(foreign)
+            .fetch_one(pool)
+            .await?,
+        0
+    );
     // As after a restore, the archive has the id of a later event, which therefore gets a negative one.
-    let taken = "INSERT INTO outbox_message_archive (id, message_id, event_type, schema_version, occurred_at, payload)
+    let taken = "INSERT INTO messaging.outbox_message_archive (id, message_id, event_type, schema_version, occurred_at, payload)
                  VALUES (13, gen_random_uuid(), 'Old', 1, now(), '{}')";
     sqlx::raw_sql(taken).execute(pool).await?;
     raise(13..=15).await?;

@@ -15,14 +15,18 @@ mod webhooks;
 use book_listings::postgres;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::TestApp;
-use sqlx::Postgres;
+use sqlx::{PgPool, Postgres};
 
 type BoxError = Box<dyn std::error::Error + Send + Sync>;
 type TestResult<T = ()> = Result<T, BoxError>;
 
-/// A new schema with all tables, because an app checks each aggregate of its program.
 async fn outbox() -> TestResult<Outbox<Postgres>> {
-    let pool = postgres("guides", "").await;
+    let pool = with_tables(postgres("guides", "").await).await?;
+    Ok(Outbox::new("shop", pool))
+}
+
+/// Creates all tables, because an app checks each aggregate of its program.
+async fn with_tables(pool: PgPool) -> TestResult<PgPool> {
     for tables in [
         crates::TABLES,
         personal_data::TABLES,
@@ -33,7 +37,7 @@ async fn outbox() -> TestResult<Outbox<Postgres>> {
     ] {
         sqlx::raw_sql(tables).execute(&pool).await?;
     }
-    Ok(Outbox::new("shop", pool))
+    Ok(pool)
 }
 
 async fn start(outbox: &Outbox<Postgres>, prefix: &'static str) -> TestResult<TestApp<Postgres>> {

@@ -8,18 +8,19 @@ use engine::Engine;
 use outbox_runtime::App;
 use outbox_runtime::health::HealthHandle;
 use outbox_runtime::prelude::*;
-use outbox_test_support::eventually;
+use outbox_test_support::{eventually, postgres_url};
 use outbox_tests::bank::{Account, BellRang, SCHEMA};
-use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, postgres, quick, sqlite};
+use outbox_tests::{
+    Fixture, RecordingPublisher, RunningRelay, postgres_with_schema, quick, sqlite,
+};
 use sqlx::Postgres;
 use tokio::time::timeout;
 
 const PATIENCE: Duration = Duration::from_secs(120);
-const PUBLICATION: &str =
-    "CREATE PUBLICATION outbox FOR TABLE outbox_message WITH (publish = 'insert')";
+const PUBLICATION: &str = include_str!("../../../../book/listings/sql/debezium.sql");
 /// The lowest position of all shards.
-const POSITION: &str = "SELECT min(position) FROM outbox_shard";
-const LAST_ID: &str = "SELECT max(id) FROM outbox_message";
+const POSITION: &str = "SELECT min(position) FROM messaging.outbox_shard";
+const LAST_ID: &str = "SELECT max(id) FROM messaging.outbox_message";
 
 fn app<DB: Backend>(outbox: &Outbox<DB>, slot: &str) -> App<DB> {
     App::new(outbox.clone())
@@ -43,7 +44,7 @@ async fn an_app_on_sqlite_does_not_leave_publishing_to_debezium() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs Debezium"]
 async fn an_app_does_not_start_without_a_slot_and_a_publication() {
-    let fixture = postgres().await;
+    let fixture = postgres_with_schema(&postgres_url()).await;
     let slot = slot_of(&fixture).await;
     let text = refusal(&fixture.outbox, &slot).await;
     assert!(
@@ -72,7 +73,7 @@ async fn an_app_does_not_start_without_a_slot_and_a_publication() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs Debezium"]
 async fn debezium_publishes_the_same_messages_as_the_relay() {
-    let fixture = postgres().await;
+    let fixture = postgres_with_schema(&postgres_url()).await;
     let slot = slot_of(&fixture).await;
     fixture.run_sql(SCHEMA).await;
     fixture.run_sql(PUBLICATION).await;
@@ -96,7 +97,7 @@ async fn debezium_publishes_the_same_messages_as_the_relay() {
 
     // The app moves scheduled events and positions.
     fixture
-        .run_sql("UPDATE outbox_shard SET position = 0")
+        .run_sql("UPDATE messaging.outbox_shard SET position = 0")
         .await;
     let running = app(&fixture.outbox, &slot).start().await.unwrap();
     let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();

@@ -20,7 +20,8 @@ const TRIGGER: &str = include_str!("../../../../book/listings/sql/relay/postgres
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
 async fn an_app_publishes_the_rows_of_a_trigger_and_leaves_no_slot() {
-    let (_server, fixture) = start_server(Setup::default()).await;
+    let (server, _) = start_server(Setup::default()).await;
+    let fixture = outbox_tests::postgres_with_schema(server.url()).await;
     create_notes(&fixture).await;
     let version = "SELECT current_setting('server_version_num')::bigint";
     let publication = match fixture.number(version).await {

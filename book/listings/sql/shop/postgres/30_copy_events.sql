@@ -6,7 +6,7 @@ BEGIN
     -- Also locks the order, which keeps its events in order.
     UPDATE orders SET version = version + 1 WHERE id = NEW.order_id
     RETURNING version INTO new_version;
-    INSERT INTO outbox_message
+    INSERT INTO messaging.outbox_message
         (event_type, aggregate_type, aggregate_id, sequence, producer, payload)
     VALUES (NEW.event_type, 'Order', NEW.order_id::text, new_version,
         'shop', NEW.payload::json);

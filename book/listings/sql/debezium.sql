@@ -1,0 +1,1 @@
+CREATE PUBLICATION outbox FOR TABLE messaging.outbox_message WITH (publish = 'insert');

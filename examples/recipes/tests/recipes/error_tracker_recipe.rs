@@ -64,9 +64,11 @@ async fn ship(event: &Ordered, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()>
     Ok(())
 }
 
+/// A static filter would lose spans only beside a log that also wants them, so this one has the level `info`. It also
+/// must be the only subscriber of the process, as under `cargo xtask test`.
 fn install(report: impl Fn(Failure) + Send + Sync + 'static) {
     // ANCHOR: install
-    let log = tracing_subscriber::fmt::layer().with_filter(EnvFilter::new("warn,shop=debug"));
+    let log = tracing_subscriber::fmt::layer().with_filter(EnvFilter::new("info,shop=debug"));
     tracing_subscriber::registry()
         .with(log)
         .with(error_tracker::layer(report)) // `report` passes a `Failure` to your tracker

@@ -1,6 +1,7 @@
 use std::fmt;
 use std::ops::Deref;
 use std::sync::Arc;
+use std::time::Duration;
 
 use sqlx::Pool;
 use time::OffsetDateTime;
@@ -11,6 +12,9 @@ use crate::clock::Clock;
 use crate::domain::{PropagatedHeaders, Tenants};
 use crate::service::{Service, store_read};
 use crate::store::{self, Backend, Error, Migration, Names, Signal, TypedDriver};
+
+/// How long a starting program tries to get the lock for migration 23.
+const MIGRATION_LOCK_WAIT: Duration = Duration::from_secs(3);
 
 /// The outbox of a service. It begins units of work, and its tables store their events until a relay has
 /// published them.
@@ -128,8 +132,11 @@ impl<DB: Backend> Outbox<DB> {
     }
 
     /// Creates the outbox tables, or migrates them to the version of this program. Several processes can
-    /// call it at the same time. On MySQL without the privilege `ALTER`, it warns and leaves out migration 23, which is
-    /// optional.
+    /// call it at the same time.
+    ///
+    /// Migration 23 is optional, and needs an exclusive lock on a table. If that table is in use for 3 seconds, as during
+    /// a backup, this method logs a warning and applies only the other migrations. It does the same on MySQL without the
+    /// privilege `ALTER`. A later call applies migration 23, also after newer ones.
     ///
     /// It warns if it creates tables although the service has others, because its [schema](OutboxBuilder::schema) was
     /// added or is missing.
@@ -140,8 +147,8 @@ impl<DB: Backend> Outbox<DB> {
     /// are running, [`Error::Database`] if the database fails.
     ///
     /// # Cancel safety
-    /// All migrations run in one transaction, so a cancelled call applies all of them or none. On MySQL, the next call
-    /// continues.
+    /// All migrations run in one transaction, so a cancelled call applies all of them or none. Only migration 23 gets
+    /// its own if it has to wait. On MySQL, the next call continues.
     pub async fn migrate(&self) -> Result<(), Error> {
         self.inner.store.check_version().await?;
         // Only the warning depends on it, and a role need not be able to read the other tables.
@@ -151,7 +158,13 @@ impl<DB: Backend> Outbox<DB> {
                  don't move; give each of its programs the same `.schema(..)`, or none"
             );
         }
-        self.inner.store.migrate().await
+        if !self.inner.store.migrate(MIGRATION_LOCK_WAIT).await? {
+            tracing::warn!(
+                "migration 23 was not applied, because a transaction such as a backup uses `outbox_subscription`; \
+                 consumers wait for each other's backlogs until a later start or `outbox migrate` applies it"
+            );
+        }
+        Ok(())
     }
 
     async fn tables_left_behind(&self) -> Result<Option<String>, Error> {

@@ -65,7 +65,8 @@ pub trait Driver: Steps + Deref<Target = Store> + Send + Sync {
     async fn end_process(&self, process: i32) -> SqlResult<()>;
     async fn keeps_prepared_statements(&self) -> Result<bool, Error>;
     async fn check_version(&self) -> Result<(), Error>;
-    async fn migrate(&self) -> Result<(), Error>;
+    /// Returns `false` if migration 23 has not got its lock within `lock_wait`.
+    async fn migrate(&self, lock_wait: Duration) -> Result<bool, Error>;
     /// Checks the migrations, and does the part of an upgrade from format 1 that SQL can't do. Returns whether the
     /// tables had that format.
     async fn complete_upgrade(&self) -> Result<bool, Error>;
@@ -169,9 +170,9 @@ impl<DB: Backend<Connection: Sync>> Driver for TypedDriver<DB> {
         DB::check_version(&self.pool).await
     }
 
-    async fn migrate(&self) -> Result<(), Error> {
-        self.store.migrate(&self.pool).await?;
-        self.complete_upgrade().await.map(drop)
+    async fn migrate(&self, lock_wait: Duration) -> Result<bool, Error> {
+        let has_lock = self.store.migrate(&self.pool, lock_wait).await?;
+        self.complete_upgrade().await.map(|_| has_lock)
     }
 
     async fn complete_upgrade(&self) -> Result<bool, Error> {

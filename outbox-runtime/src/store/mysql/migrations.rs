@@ -2,7 +2,10 @@ use sqlx::mysql::{MySql, MySqlConnection};
 use sqlx::{Executor, Pool};
 
 use crate::store::driver::row::decode;
-use crate::store::{Dialect, Error, MigrationStore, Names, SqlResult, TransactionStore};
+use crate::store::upkeep::migration::render_migration;
+use crate::store::{
+    Cause, Dialect, Error, MigrationStore, Names, SqlResult, TransactionStore, classify,
+};
 
 const CHECKING: &str = "checking the server and its connections";
 
@@ -59,6 +62,18 @@ impl MigrationStore for MySql {
                 .await
             }
             None => Ok(()),
+        }
+    }
+
+    async fn prepare_backlogs(connection: &mut MySqlConnection, names: &Names) -> SqlResult<bool> {
+        let sql = render_migration::<Self>(names, include_str!("sql/backlogs_prepare.sql"));
+        let added = Self::run(connection, sql).await;
+        // `BEGIN` has saved the former limit.
+        let restore = "SET lock_wait_timeout = @outbox_table_lock";
+        let restored = connection.execute(restore).await;
+        match added {
+            Err(error) if classify(&error).cause == Cause::LockTimeout => restored.map(|_| false),
+            added => added.and(restored).map(|_| true),
         }
     }
 

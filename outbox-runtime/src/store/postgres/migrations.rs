@@ -73,6 +73,14 @@ impl MigrationStore for Postgres {
         Ok(())
     }
 
+    async fn prepare_backlogs(
+        connection: &mut PgConnection,
+        names: &Names,
+    ) -> Result<bool, sqlx::Error> {
+        let sql = names.render(include_str!("sql/backlogs_prepare.sql"));
+        connection.fetch_one(AssertSqlSafe(sql)).await?.try_get(0)
+    }
+
     async fn check_version(pool: &Pool<Self>) -> Result<(), Error> {
         let operation = "reading the version of the server";
         let mut connection = pool.acquire().await.map_err(Error::database(operation))?;

@@ -1,7 +1,9 @@
 use std::borrow::Cow;
 use std::future::Future;
+use std::time::Duration;
 
 use sqlx::{Connection, Pool};
+use tokio::time::{Instant, sleep};
 
 use crate::store::{
     Cause, CauseId, Dialect, Error, Names, SqlResult, TransactionStore, TypedStore, Value, classify,
@@ -38,7 +40,13 @@ pub(crate) const RATES_MIGRATION: i64 = 21;
 pub(crate) const JOBS_MIGRATION: i64 = 22;
 
 /// The migration with which consumers pass the backlog of another one.
+///
+/// It needs an exclusive lock on a table, which it can't get during a backup. So it is the only one that can be missing
+/// below the newest applied migration, and later ones must not depend on it.
 const BACKLOGS_MIGRATION: i64 = 23;
+
+/// The pause between two attempts to get the lock for migration 23.
+const LOCK_PAUSE: Duration = Duration::from_millis(50);
 
 /// A migration of the outbox tables.
 ///
@@ -77,6 +85,8 @@ pub struct Applied {
     pub(crate) is_format_1: bool,
     /// Whether the tables were converted from format 1.
     pub(crate) was_format_1: bool,
+    /// Whether migration 23 is applied.
+    has_backlogs: bool,
     /// Whether `outbox_migration` exists.
     pub(crate) has_table: bool,
 }
@@ -112,6 +122,17 @@ pub trait MigrationStore: Dialect + TransactionStore {
         names: &Names,
     ) -> impl Future<Output = SqlResult<()>> + Send;
 
+    /// Makes sure that the SQL of migration 23, which follows in the transaction, waits for no lock. Returns `false` if
+    /// another transaction uses its table.
+    ///
+    /// It does not wait either, because the statements of the running instances would queue behind it.
+    fn prepare_backlogs(
+        _connection: &mut Self::Connection,
+        _names: &Names,
+    ) -> impl Future<Output = SqlResult<bool>> + Send {
+        async { Ok(true) }
+    }
+
     /// Fails with [`Error::DatabaseTooOld`] or [`Error::UnsupportedDatabase`].
     fn check_version(pool: &Pool<Self>) -> impl Future<Output = Result<(), Error>> + Send;
 }
@@ -121,25 +142,54 @@ pub(crate) fn missing_migrations<DB: MigrationStore>(
     names: &Names,
     applied: Applied,
 ) -> Vec<Migration> {
-    let missing = DB::MIGRATIONS.iter().filter(|one| one.0 > applied.newest);
+    let missing = DB::MIGRATIONS.iter().filter(|one| match one.0 {
+        BACKLOGS_MIGRATION => !applied.has_backlogs,
+        version => version > applied.newest,
+    });
     let missing = missing.map(|&(version, name, sql)| {
         let sql = match version {
             UPGRADE if applied.is_format_1 => DB::UPGRADE_OF_FORMAT_1,
             _ => sql,
         };
-        // For a statement in a string, which rendering does not change.
-        let table = names.qualified_quoted(DB::QUOTE, "outbox_subscription");
-        let sql = names.render_quoted(DB::QUOTE, sql);
-        let sql = sql.replace("{outbox_subscription}", &table).into();
+        let sql = render_migration::<DB>(names, sql).into();
         Migration { version, name, sql }
     });
     missing.collect()
 }
 
+/// Adds the schema and the prefix to the SQL of a migration.
+pub(in crate::store) fn render_migration<DB: Dialect>(names: &Names, sql: &str) -> String {
+    // For a statement in a string, which rendering does not change.
+    let table = names.qualified_quoted(DB::QUOTE, "outbox_subscription");
+    let sql = names.render_quoted(DB::QUOTE, sql);
+    sql.replace("{outbox_subscription}", &table)
+}
+
 /// Migrations.
 impl<DB: MigrationStore> TypedStore<DB> {
+    /// Applies the missing migrations. Returns `false` if migration 23 has not got its lock within `lock_wait`.
+    ///
+    /// The first attempt commits all other migrations. No lock is held between two attempts, so other processes can
+    /// migrate and start.
+    pub(crate) async fn migrate(
+        &self,
+        pool: &Pool<DB>,
+        lock_wait: Duration,
+    ) -> Result<bool, Error> {
+        let mut deadline = None;
+        while !self.migrate_once(pool).await? {
+            let now = Instant::now();
+            if now >= *deadline.get_or_insert(now + lock_wait) {
+                return Ok(false);
+            }
+            sleep(LOCK_PAUSE).await;
+        }
+        Ok(true)
+    }
+
     /// Applies the missing migrations, if possible in one transaction. Several processes can do it at the same time.
-    pub(crate) async fn migrate(&self, pool: &Pool<DB>) -> Result<(), Error> {
+    /// Returns `false` if it has left out migration 23 because its table is in use.
+    async fn migrate_once(&self, pool: &Pool<DB>) -> Result<bool, Error> {
         let failed = |source| Error::database("migrating the outbox tables")(source);
         let mut connection = pool.acquire().await.map_err(failed)?;
         if !DB::CAPABILITIES.has_atomic_migrations {
@@ -162,23 +212,31 @@ impl<DB: MigrationStore> TypedStore<DB> {
                 return Err(Error::OldInstances { leases });
             }
         }
+        let mut has_lock = true;
         for migration in missing_migrations::<DB>(&self.names, applied) {
-            let done = DB::run(&mut transaction, migration.sql.into_owned()).await;
-            // On MySQL, the earlier migrations need no `ALTER`, so a user may lack it.
-            let is_denied = |error| classify(error).cause == Cause::NoPrivilege;
-            if migration.version == BACKLOGS_MIGRATION
-                && !DB::CAPABILITIES.has_atomic_migrations
-                && done.as_ref().is_err_and(is_denied)
-            {
-                tracing::warn!(
-                    "migration 23 was not applied, so consumers wait for each other's backlogs; grant ALTER, and \
-                     migrate again"
-                );
-                break;
+            if migration.version == BACKLOGS_MIGRATION {
+                let prepared = DB::prepare_backlogs(&mut transaction, &self.names).await;
+                // On MySQL, the earlier migrations need no `ALTER`, so a user may lack it.
+                let is_denied = |error| classify(error).cause == Cause::NoPrivilege;
+                if !DB::CAPABILITIES.has_atomic_migrations
+                    && prepared.as_ref().is_err_and(is_denied)
+                {
+                    tracing::warn!(
+                        "migration 23 was not applied, so consumers wait for each other's backlogs; grant ALTER, and \
+                         migrate again"
+                    );
+                    continue;
+                }
+                has_lock = prepared.map_err(failed)?;
+                if !has_lock {
+                    continue;
+                }
             }
+            let done = DB::run(&mut transaction, migration.sql.into_owned()).await;
             done.map_err(failed)?;
         }
-        transaction.commit().await.map_err(failed)
+        transaction.commit().await.map_err(failed)?;
+        Ok(has_lock)
     }
 
     /// Computes the cause ids that the SQL of an upgrade leaves out.
@@ -297,13 +355,14 @@ impl<DB: MigrationStore> TypedStore<DB> {
             });
         }
         let query = self.sql.migrations_applied.query().bind(known);
-        let (newest, needed, was_format_1) = query.one(connection).await?;
+        let (newest, needed, was_format_1, has_backlogs) = query.one(connection).await?;
         Ok(Applied {
             newest,
             needed,
             is_format_1: false,
             has_table: true,
             was_format_1,
+            has_backlogs,
         })
     }
 }

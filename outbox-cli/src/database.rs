@@ -1,6 +1,7 @@
 //! From `NAME=URL` to an outbox.
 
 mod entries;
+pub(crate) mod other_outboxes;
 mod parameters;
 
 use std::str::FromStr;
@@ -9,12 +10,13 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
 use outbox_runtime::operations::Operations;
-use outbox_runtime::{Backend, Outbox};
+use outbox_runtime::{Backend, Error, Outbox};
 use sqlx::pool::PoolOptions;
 use sqlx::{ConnectOptions, Connection};
 use tokio::sync::OnceCell;
 use tokio::time::timeout;
 
+use self::other_outboxes::OtherOutboxes;
 use self::parameters::Url;
 use crate::errors::mysql_tls_problem;
 use crate::output::warn;
@@ -35,6 +37,8 @@ pub(crate) struct Database {
     pub(crate) name: String,
     url: Url,
     outbox: OnceCell<Arc<dyn Operations>>,
+    /// Set after the search for other outboxes, whose warning is printed once.
+    searched: OnceCell<()>,
 }
 
 impl Database {
@@ -51,6 +55,7 @@ impl Database {
             name: name.to_owned(),
             url: Url::parse(url),
             outbox: OnceCell::new(),
+            searched: OnceCell::new(),
         }
     }
 
@@ -72,10 +77,30 @@ impl Database {
         self.outbox.get().cloned()
     }
 
-    /// Connects, and checks that this program knows the tables.
+    /// Connects, and checks that this program knows the tables. Warns if the service seems to use other ones.
     pub(crate) async fn open(&self) -> Result<Arc<dyn Operations>> {
+        let outbox = self.open_without_warning().await?;
+        let search = || async {
+            if let Some(others) = OtherOutboxes::find(&*outbox).await.likely() {
+                warn(others);
+            }
+        };
+        self.searched.get_or_init(search).await;
+        Ok(outbox)
+    }
+
+    /// Like [`open`](Self::open), for a command that has the other outboxes in its result.
+    pub(crate) async fn open_without_warning(&self) -> Result<Arc<dyn Operations>> {
         let outbox = self.connect().await?;
-        outbox.check_tables().await?;
+        let checked = outbox.check_tables().await;
+        if let Err(Error::NotMigrated { found: 0, .. }) = checked
+            && let Some(remedy) = OtherOutboxes::find(&*outbox)
+                .await
+                .remedy_for_missing_tables()
+        {
+            bail!("the database has no outbox tables for this URL, but {remedy}");
+        }
+        checked?;
         Ok(outbox)
     }
 

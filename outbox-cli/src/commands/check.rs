@@ -3,13 +3,16 @@ use std::sync::Arc;
 use anyhow::Result;
 use futures_util::future::join_all;
 use indicatif::{HumanBytes, HumanCount};
+use outbox_runtime::Error;
 use outbox_runtime::broker::{Broker, BrokerFinding, BrokerOptions};
 use outbox_runtime::inspect::{DatabaseCheck, Finding, TableSize};
 use serde::Serialize;
 
 use crate::args::BrokerArgs;
 use crate::database::Database;
+use crate::database::other_outboxes::{OWN, OtherOutboxes};
 use crate::errors::{broker_failed, in_time};
+use crate::missing_migrations::MissingMigrations;
 use crate::output::{Report, Severity, Text, duration, or_dash};
 use crate::session::{PerDatabase, Session};
 
@@ -29,8 +32,16 @@ pub(crate) struct Args {
 #[derive(Serialize)]
 struct Checks {
     #[serde(flatten)]
-    databases: PerDatabase<DatabaseCheck>,
+    databases: PerDatabase<DatabaseReport>,
     broker: Option<BrokerReport>,
+}
+
+#[derive(Serialize)]
+struct DatabaseReport {
+    #[serde(flatten)]
+    check: DatabaseCheck,
+    #[serde(flatten)]
+    migrations: MissingMigrations,
 }
 
 #[derive(Default, Serialize)]
@@ -78,8 +89,31 @@ impl Args {
     }
 }
 
-async fn check_database(database: &Database) -> Result<DatabaseCheck> {
-    in_time(database.connect().await?.check_database()).await
+async fn check_database(database: &Database) -> Result<DatabaseReport> {
+    let outbox = database.connect().await?;
+    let mut check = in_time(outbox.check_database()).await?;
+    let others = OtherOutboxes::find(&*outbox).await;
+    let mut migrations = MissingMigrations::default();
+    match in_time(async { anyhow::Ok(outbox.check_migrations().await) }).await {
+        Ok(Ok(())) => migrations = MissingMigrations::read(&*outbox).await,
+        Ok(Err(Error::NotMigrated { found: 0, .. })) => {
+            let finding = check
+                .findings
+                .iter_mut()
+                .find(|one| one.code == "not_migrated");
+            if let Some((finding, remedy)) = finding.zip(others.remedy_for_missing_tables()) {
+                finding.remedy = remedy;
+            }
+        }
+        // The check has a finding for it.
+        _ => {}
+    }
+    if !others.own.is_empty() {
+        // The check names each schema with outbox tables, whatever their service.
+        check.findings.retain(|one| one.code != OWN);
+        check.findings.extend(others.own);
+    }
+    Ok(DatabaseReport { check, migrations })
 }
 
 impl BrokerReport {
@@ -128,17 +162,19 @@ impl Report for Checks {
     }
 }
 
-impl Report for DatabaseCheck {
+impl Report for DatabaseReport {
     fn write(&self, text: &mut Text) {
-        text.findings(&self.findings);
+        let check = &self.check;
+        text.findings(&check.findings);
+        self.migrations.write(text);
         text.line("");
         text.fields([
-            ("server", or_dash(self.server.as_ref())),
-            ("clock offset", or_dash(self.clock_offset.map(duration))),
-            ("broker", or_dash(self.broker)),
+            ("server", or_dash(check.server.as_ref())),
+            ("clock offset", or_dash(check.clock_offset.map(duration))),
+            ("broker", or_dash(check.broker)),
             (
                 "retention",
-                (self.retention.clone())
+                (check.retention.clone())
                     .unwrap_or_else(|| "none stored; the default is 30 days".to_owned()),
             ),
         ]);
@@ -149,14 +185,14 @@ impl Report for DatabaseCheck {
                 or_dash(table.rows.map(HumanCount)),
             ]
         };
-        if !self.tables.is_empty() {
+        if !check.tables.is_empty() {
             text.line("");
-            let rows = self.tables.iter().take(SHOWN_TABLES).map(row);
+            let rows = check.tables.iter().take(SHOWN_TABLES).map(row);
             text.table(["largest tables", "size", "estimated rows"], rows);
         }
     }
 
     fn severity(&self) -> Severity {
-        Severity::of(&self.findings)
+        Severity::of(&self.check.findings)
     }
 }

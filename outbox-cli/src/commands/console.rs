@@ -46,7 +46,10 @@ impl Args {
             let database = Arc::new(database.clone());
             console = console.service_with(database.name.clone(), move || {
                 let database = Arc::clone(&database);
-                async move { database.open().await.map_err(|error| explain(&error)) }
+                async move {
+                    let opened = database.open_without_warning().await;
+                    opened.map_err(|error| explain(&error))
+                }
             });
         }
         let (read_only, show_payload) = (self.read_only, self.show_payload);

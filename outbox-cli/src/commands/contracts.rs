@@ -62,7 +62,7 @@ impl Command {
         };
         if result.is_err() {
             // Missing tables have a better explanation than a failed query.
-            in_time(outbox.check_tables()).await?;
+            in_time(own.open()).await?;
         }
         session.print(&result?)
     }

@@ -10,7 +10,9 @@ use serde::Serialize;
 use super::consumers::{write_backlogs, write_readers};
 use crate::args::BrokerArgs;
 use crate::database::Database;
+use crate::database::other_outboxes::{OtherOutboxes, describe};
 use crate::errors::{broker_failed, in_time};
+use crate::missing_migrations::MissingMigrations;
 use crate::output::{self, Report, Severity, Text, duration, or_dash, redraw, time};
 use crate::session::Session;
 
@@ -20,7 +22,7 @@ const MAX_RUNNING: usize = 20;
 #[derive(clap::Args)]
 #[command(after_help = "Exit codes:
   0  no problems
-  1  dead, failing or stalled messages, unknown calls, overdue sagas, missing or paused consumers, late readers, degraded or crashed instances, more than --max-unread messages at the broker
+  1  dead, failing or stalled messages, unknown calls, overdue sagas, missing or paused consumers, late readers, degraded or crashed instances, more than --max-unread messages at the broker, an unused outbox whose service has other tables
   2  a database or the broker can't be queried; events are pending without a relay, or longer than --max-age; a consumer is later than --max-age; an incident is open")]
 pub(crate) struct Args {
     /// Repeat until Ctrl-C
@@ -47,6 +49,12 @@ struct Overview {
     status: Status,
     /// `None` if the broker was not queried, `Some(None)` if it has no number.
     unread: Option<Option<u64>>,
+    #[serde(flatten)]
+    migrations: MissingMigrations,
+    /// Other outboxes that may be this service's. A new service often can't read those of its neighbours, so they are
+    /// not a finding.
+    #[serde(skip)]
+    unknown_outboxes: Option<String>,
 }
 
 impl Args {
@@ -65,7 +73,7 @@ impl Args {
     }
 
     async fn read(&self, database: &Database) -> Result<Overview> {
-        let outbox = in_time(database.open()).await?;
+        let outbox = in_time(database.open_without_warning()).await?;
         let mut status = in_time(outbox.status()).await?;
         let (mut findings, mut unread) = (Vec::new(), None);
         let broker = self.broker.open_for(database).await?;
@@ -79,6 +87,8 @@ impl Args {
             status.add_unread(messages);
         }
         findings.extend(status.findings(self.max_age));
+        let others = OtherOutboxes::find(&*outbox).await;
+        findings.extend(others.own);
         if let Some(messages) = unread.flatten().filter(|&n| n > self.max_unread) {
             findings.push(Finding::warning(
                 "consumer_behind",
@@ -91,6 +101,8 @@ impl Args {
             findings,
             status,
             unread,
+            migrations: MissingMigrations::read(&*outbox).await,
+            unknown_outboxes: describe(&others.unknown),
         })
     }
 }
@@ -103,6 +115,10 @@ impl Report for Overview {
             ..
         } = &self.status;
         text.findings(&self.findings);
+        self.migrations.write(text);
+        if let Some(others) = &self.unknown_outboxes {
+            text.line(format!("note: {others}"));
+        }
         text.line("");
         text.fields(self.numbers());
         let is_shown = |one: &&ConsumerStatus| {

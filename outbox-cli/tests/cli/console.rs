@@ -15,6 +15,14 @@ pub async fn get(url: &str, page: &str) -> String {
     get_with(url, page, "").await
 }
 
+/// Starts a console for these databases, and returns its first page.
+pub async fn overview(databases: &str) -> String {
+    let mut console = command(databases, "console --read-only");
+    let mut console = console.stdout(Stdio::piped()).spawn().unwrap();
+    let mut lines = BufReader::new(console.stdout.take().unwrap()).lines();
+    get(&lines.next_line().await.unwrap().unwrap(), "overview").await
+}
+
 async fn get_with(url: &str, page: &str, headers: &str) -> String {
     let (host, token) = url["http://".len()..].split_once('/').unwrap();
     let (mut server, mut response) = (TcpStream::connect(host).await.unwrap(), String::new());

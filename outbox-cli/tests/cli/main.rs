@@ -6,6 +6,7 @@
     unreachable_pub
 )]
 
+mod backups;
 mod command;
 #[cfg(feature = "console")]
 mod console;
@@ -24,6 +25,7 @@ mod messages;
 #[cfg(all(feature = "mysql", feature = "console"))]
 mod mysql;
 mod order;
+mod other_outboxes;
 mod pages;
 mod parcels;
 mod passwords;

@@ -19,11 +19,15 @@ const REFRESH_SECONDS: u32 = 10;
 pub(crate) async fn show(request: &Request) -> Result<View> {
     let (name, window) = request.params.choice("window", WINDOWS)?;
     let (_, refreshes) = (request.params).choice("refresh", [("off", false), ("on", true)])?;
-    let services = request.each(|outbox| read(outbox, window)).await?;
+    let read_all = |outbox: Outbox| async move {
+        let (status, activity) = read(outbox.clone(), window).await?;
+        Ok((status, activity, Setup::read(&outbox).await))
+    };
+    let services = request.each(read_all).await?;
     let mut findings = Vec::new();
     for (service, result) in &services {
         let own = match result {
-            Ok((status, _)) => status.findings(MAX_AGE),
+            Ok((status, _, setup)) => [status.findings(MAX_AGE), setup.findings.clone()].concat(),
             Err(failure) => vec![Finding::critical(
                 "unreachable",
                 "the database can't be read, so its problems are unknown",
@@ -38,11 +42,12 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
             (notice(Tone::Good, html! { strong { "No problems in the databases." } " The console does not query the broker." }))
         }
         @for (service, finding) in &findings { (problem(request, service, finding)) }
-        (parts::cards(request, &services, |_, (status, activity): &(_, Result<Vec<_>>)| html! {
+        (parts::cards(request, &services, |_, (status, activity, setup): &(_, Result<Vec<_>>, Setup)| html! {
             (numbers(status))
+            @for note in &setup.notes { p.muted { (with_code(note)) } }
             (activity.as_deref().map_or_else(parts::failure, charts))
         }))
-        @if let Some((status, _)) = services.iter().find_map(|(_, result)| result.as_ref().ok()) {
+        @if let Some((status, ..)) = services.iter().find_map(|(_, result)| result.as_ref().ok()) {
             p.muted { "Read at " (time(status.read_at)) ". The charts are estimates." }
         }
     };
@@ -54,6 +59,38 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
         },
         ..View::new("Overview", body)
     })
+}
+
+/// What `outbox status` says about the tables themselves.
+#[derive(Default)]
+struct Setup {
+    /// The service's tables with another schema or prefix, if it has never used these.
+    findings: Vec<Finding>,
+    /// Missing migrations, and other tables whose service is unknown. Neither needs attention.
+    notes: Vec<String>,
+}
+
+impl Setup {
+    /// A failure leaves it empty, because the status is still useful.
+    async fn read(outbox: &Outbox) -> Self {
+        let mut setup = Self::default();
+        for other in outbox.other_outboxes().await.unwrap_or_default() {
+            match other.code.as_str() {
+                "other_schema" => setup.findings.push(other),
+                "unknown_outbox" => setup
+                    .notes
+                    .push(format!("Note: {}; {}.", other.problem, other.remedy)),
+                _ => {}
+            }
+        }
+        for missing in outbox.missing_migrations().await.unwrap_or_default() {
+            let (version, name) = (missing.version, missing.name);
+            setup.notes.push(format!(
+                "Migration {version} ({name}) is missing; run `outbox migrate`."
+            ));
+        }
+        setup
+    }
 }
 
 /// Reads the status, and the points of the charts. The last one has the delays of the status, because no instance records

@@ -20,7 +20,7 @@ use super::external_calls::{ExternalCallsError, Settlement, SettlementReport, Un
 use super::incidents::{IncidentError, IncidentKind, Resolution, Resolved};
 pub use super::inspect::Pause;
 use super::inspect::{ActivityPoint, EventCursor, EventDetails, EventFilter, EventPage};
-use super::inspect::{DatabaseCheck, KnownNames, Services, Status};
+use super::inspect::{DatabaseCheck, Finding, KnownNames, Services, Status};
 pub use super::mode::Mode;
 use super::note::Note;
 pub use super::pause::{PauseError, PauseReport};
@@ -291,6 +291,25 @@ pub trait Operations: HasService + Debug + Send + Sync {
 
     /// See [`Outbox::migrate`].
     async fn migrate(&self) -> Result<(), Error>;
+
+    /// Like [`migrate`](Self::migrate), for a tool that waits for the end of a backup. It tries only once to get the lock
+    /// for migration 23, and does not warn about that or about a second outbox.
+    ///
+    /// Returns `false` if the table was in use. All other migrations are then applied; call it again after a pause.
+    async fn try_migrate(&self) -> Result<bool, Error>;
+
+    /// Finds outbox tables with another schema or prefix, which a tool with a wrong URL was meant to use. The result is
+    /// empty if a service has ever used this outbox. It also works without the tables.
+    ///
+    /// | `code` of the finding | the other tables |
+    /// |---|---|
+    /// | `other_schema` | belong to this service. The name `default` matches each service, if the URL only lacks the schema or the prefix, or only has a schema too many |
+    /// | `unknown_outbox` | differ in the same way, but their service is unknown |
+    /// | `other_service` | are any others |
+    ///
+    /// It examines up to 50 outboxes. On MySQL, these are in the database of the connection or of the schema. It only
+    /// reads, and fails if the database does.
+    async fn other_outboxes(&self) -> Result<Vec<Finding>, Error>;
 
     /// See [`Outbox::stored_routing`].
     async fn stored_routing(&self) -> Result<Option<Routing>, Error>;

@@ -13,6 +13,7 @@ mod events;
 mod finding;
 mod jobs;
 mod known_names;
+mod other_outboxes;
 mod pause;
 mod readers;
 mod services;

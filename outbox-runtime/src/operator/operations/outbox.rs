@@ -20,7 +20,7 @@ use crate::operator::external_calls::{
 };
 use crate::operator::incidents::{IncidentError, IncidentKind, Resolution, Resolved};
 use crate::operator::inspect::{ActivityPoint, EventCursor, EventDetails, EventFilter, EventPage};
-use crate::operator::inspect::{DatabaseCheck, KnownNames, Status, supports_operators};
+use crate::operator::inspect::{DatabaseCheck, Finding, KnownNames, Status, supports_operators};
 use crate::operator::mode::Mode;
 use crate::operator::note::Note;
 use crate::operator::pause::{PauseError, PauseReport};
@@ -279,6 +279,15 @@ impl<DB: Backend> Operations for Outbox<DB> {
 
     async fn migrate(&self) -> Result<(), Error> {
         Outbox::migrate(self).await
+    }
+
+    async fn try_migrate(&self) -> Result<bool, Error> {
+        self.inner.store.check_version().await?;
+        self.inner.store.migrate(Duration::ZERO).await
+    }
+
+    async fn other_outboxes(&self) -> Result<Vec<Finding>, Error> {
+        self.inner.other_outboxes().await
     }
 
     async fn stored_routing(&self) -> Result<Option<Routing>, Error> {

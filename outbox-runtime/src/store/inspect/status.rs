@@ -70,6 +70,20 @@ impl Store {
         Ok(group.into_iter().chain(producer).collect())
     }
 
+    /// Whether a service has ever used the tables.
+    pub(crate) async fn is_used(&self, connection: &mut dyn Session) -> SqlResult<bool> {
+        self.sql.service_used.query().one(connection).await
+    }
+
+    /// The schema and the prefix of each other outbox, and whether a usual mistake in a URL explains the difference.
+    pub(crate) async fn other_outboxes(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Vec<(Option<String>, String, bool)>> {
+        let query = self.sql.other_outboxes.query().bind(self.names.schema());
+        query.bind(self.names.prefix()).all(connection).await
+    }
+
     /// The schemas beside `public` that have an outbox with this prefix.
     pub(crate) async fn other_schemas(
         &self,

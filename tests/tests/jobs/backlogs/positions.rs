@@ -16,7 +16,9 @@ mod migration {
 
     on_database_servers!(
         #[ci(all)]
-        an_interrupted_migration_can_be_repeated
+        an_interrupted_migration_can_be_repeated,
+        #[ci(all)]
+        a_service_starts_and_reads_during_a_backup,
     );
 }
 
@@ -81,12 +83,20 @@ async fn consumers_stay_together_without_the_migration<DB: TestDatabase>(fixture
     assert!(!backlogs.any(|one| one.is_separated));
     shop.expected.retain(|key, _| key.0 != TOTALS);
 
+    // On SQLite, the running imports would keep the write lock from another pool until its timeout.
+    let millis = shop.paces.millis[0].swap(0, SeqCst);
+    shop.paces.imports.add_permits(ROWS as usize / 2);
+    eventually!(shop.lacking(IMPORTS).await == 0);
+
     // The connections have prepared their statements for the former table.
     shop.fixture.outbox.migrate().await.unwrap();
     shop.fixture
         .run_sql("UPDATE outbox_subscription SET epoch = epoch + 1")
         .await;
-    shop.paces.imports.add_permits(ROWS as usize / 4);
+    shop.paces.millis[0].store(millis, SeqCst);
+    shop.commit(ROWS, 20).await;
+    shop.expected.retain(|key, _| key.0 != TOTALS);
+    shop.paces.imports.add_permits(ROWS as usize * 3 / 4);
     eventually!(shop.apart(IMPORTS).await > 0);
     shop.finish().await;
     instance.stop().await.unwrap();
@@ -105,21 +115,29 @@ async fn an_interrupted_migration_can_be_repeated<DB: TestDatabase>(fixture: Fix
     );
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn the_migration_waits_for_a_backup_without_stopping_the_readers() {
-    let mut shop = Shop::new(outbox_tests::postgres().await);
+async fn a_service_starts_and_reads_during_a_backup<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let mut shop = Shop::new(fixture);
     shop.fixture.run_sql(WITHOUT_MIGRATION).await;
     let mut backup = shop.fixture.pool.begin().await.unwrap();
-    sqlx::Postgres::number_in(&mut backup, "SELECT count(*) FROM outbox_subscription").await;
-    let outbox = shop.fixture.outbox.clone();
-    let migration = tokio::spawn(async move { outbox.migrate().await });
-    let waiting = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'PgSleep'";
-    shop.fixture.wait_for(waiting, 1).await;
-    shop.commit(1, 1).await;
+    DB::number_in(&mut backup, "SELECT count(*) FROM outbox_subscription").await;
+    shop.fixture.outbox.migrate().await.unwrap();
     let instance = shop.start(&ALL);
+    shop.commit(1, 1).await;
     shop.finish().await;
+    let applied = "SELECT count(*) FROM outbox_migration WHERE version = 23";
+    assert_eq!(shop.fixture.number(applied).await, 0);
+
     backup.commit().await.unwrap();
-    migration.await.unwrap().unwrap();
+    eventually!(
+        shop.fixture
+            .outbox
+            .operations()
+            .try_migrate()
+            .await
+            .unwrap()
+    );
+    assert_eq!(shop.fixture.number(applied).await, 1);
+    shop.commit(1, 1).await;
+    shop.finish().await;
     instance.stop().await.unwrap();
 }

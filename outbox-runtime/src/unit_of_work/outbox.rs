@@ -192,7 +192,7 @@ impl<DB: Backend> Outbox<DB> {
     }
 
     /// The SQL of all migrations. Add it to your own migrations if you do not call
-    /// [`migrate`](Self::migrate).
+    /// [`migrate`](Self::migrate). It does not create a [schema](OutboxBuilder::schema), so create that first.
     pub fn migrations(&self) -> Vec<Migration> {
         store::missing_migrations::<DB>(self.inner.names(), store::Applied::default())
     }

@@ -9,7 +9,7 @@
 //! | in the outbox | its own consumer's backlog | `database_broker/separation.rs` |
 //! | in memory | an earlier message of its aggregate | `pipeline/lanes.rs` |
 //! | in memory | a message that runs alone after a crash | `admission/crashes.rs` |
-//! | in memory | a quick handler of its event, before its external call | `pipeline/dispatch.rs` |
+//! | in memory | a quick handler of its event, before its external call | `pipeline/dispatch/order.rs` |
 //! | in memory | a slot of its external call, and its request | `external_calls/direct.rs` |
 //! | in memory | the check of its key, or a commit that it shares | `sharing/` |
 //! | parked | an earlier parked message of its aggregate | `attempt/steps.rs` |

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use outbox_runtime::app::RunningApp;
 use outbox_runtime::fault::Timers;
+use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::{
@@ -18,6 +19,7 @@ on_each_database!(
     #[ci(sqlite, postgres)]
     calls_follow_the_earlier_handlers_of_their_event,
     a_call_of_another_program_follows_them_too,
+    the_handler_of_a_call_gets_the_permit_of_the_other_handlers,
 );
 
 mod limits {
@@ -84,16 +86,36 @@ async fn sms(_: &SignedUp, steps: State<Arc<Steps>>) -> Result<(), CallError> {
     Ok(())
 }
 
+#[external_call(name = "order.card", on_unknown = repeat)]
+async fn card(_: &SignedUp) -> Result<u8, CallError> {
+    Ok(1)
+}
+
+#[idempotent_handler(consumer = "order.card", key = "{message_id}", after = card)]
+async fn card_issued<DB: Backend>(
+    _: &SignedUp,
+    _: &mut UnitOfWork<'_, DB>,
+    _: Answer<u8>,
+    steps: State<Arc<Steps>>,
+) -> Result<()> {
+    steps.ended.lock().unwrap().push("card");
+    Ok(())
+}
+
 handler!(later(consumer = "order.later"));
+
+fn waiting_for(limit: Duration) -> ConsumerOptions {
+    let mut timers = Timers::STOPPED;
+    timers.call_hold = limit;
+    consumer_options().timers(timers)
+}
 
 async fn start<DB: TestDatabase>(
     fixture: &Fixture<DB>,
     consumers: &'static [&str],
     steps: &Arc<Steps>,
-    max_wait: Duration,
+    options: ConsumerOptions,
 ) -> RunningApp {
-    let mut timers = Timers::STOPPED;
-    timers.call_hold = max_wait;
     let app = App::new(fixture.outbox.clone())
         .without_table_check::<outbox_tests::bank::Account>()
         .select_consumers(|name| {
@@ -102,7 +124,7 @@ async fn start<DB: TestDatabase>(
         })
         .database_broker()
         .relay_options(quick())
-        .consumer_options(consumer_options().timers(timers))
+        .consumer_options(options)
         .state(Arc::clone(steps));
     let running = app.start().await.unwrap();
     running.started().await;
@@ -117,16 +139,22 @@ async fn sign_up<DB: TestDatabase>(fixture: &Fixture<DB>) {
 
 async fn calls_follow_the_earlier_handlers_of_their_event<DB: TestDatabase>(fixture: Fixture<DB>) {
     let steps = Arc::default();
-    let _app = start(&fixture, &["account", "mail", "sms"], &steps, HOUR).await;
+    let _app = start(
+        &fixture,
+        &["account", "mail", "sms"],
+        &steps,
+        waiting_for(HOUR),
+    )
+    .await;
     sign_up(&fixture).await;
     assert_eq!(steps.wait_for(3).await, ["account", "call", "call"]);
 }
 
 async fn a_call_of_another_program_follows_them_too<DB: TestDatabase>(fixture: Fixture<DB>) {
     let steps = Arc::<Steps>::default();
-    let mailer = start(&fixture, &["mail"], &steps, HOUR).await;
+    let mailer = start(&fixture, &["mail"], &steps, waiting_for(HOUR)).await;
     mailer.shutdown().await.unwrap();
-    let _app = start(&fixture, &["account"], &steps, HOUR).await;
+    let _app = start(&fixture, &["account"], &steps, waiting_for(HOUR)).await;
     sign_up(&fixture).await;
     let parked = "SELECT count(*) FROM outbox_parked_message";
     fixture.wait_for(parked, 1).await;
@@ -139,7 +167,7 @@ async fn a_call_stops_waiting_for_a_handler_that_hangs<DB: TestDatabase>(fixture
         &["account", "mail", "sms", "later"],
     );
     let gate = steps.gate.write().await;
-    let _app = start(&fixture, all, &steps, Duration::from_secs(1)).await;
+    let _app = start(&fixture, all, &steps, waiting_for(Duration::from_secs(1))).await;
     sign_up(&fixture).await;
     assert_eq!(steps.wait_for(2).await, ["call", "call"]);
     drop(gate);
@@ -151,9 +179,26 @@ async fn a_call_waits_neither_for_a_job_nor_for_a_later_handler<DB: TestDatabase
 ) {
     let steps = Arc::<Steps>::default();
     let gate = steps.gate.write().await;
-    let _app = start(&fixture, &["job", "mail", "sms", "later"], &steps, HOUR).await;
+    let _app = start(
+        &fixture,
+        &["job", "mail", "sms", "later"],
+        &steps,
+        waiting_for(HOUR),
+    )
+    .await;
     sign_up(&fixture).await;
     assert_eq!(steps.wait_for(2).await, ["call", "call"]);
     drop(gate);
     assert_eq!(steps.wait_for(4).await[2..], ["later", "job"]);
+}
+
+async fn the_handler_of_a_call_gets_the_permit_of_the_other_handlers<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let (steps, options) = (Arc::<Steps>::default(), waiting_for(HOUR).concurrency(1));
+    let _app = start(&fixture, &["account", "card", "later"], &steps, options).await;
+    sign_up(&fixture).await;
+    let mut ended = steps.wait_for(3).await;
+    ended[1..].sort_unstable();
+    assert_eq!(ended, ["account", "card", "later"]);
 }

@@ -81,8 +81,10 @@ impl Dispatch<'_> {
             .into_iter()
             .partition::<VecDeque<_>, _>(|one| self.direct(one).is_some());
         let calls = join_all(calls.into_iter().map(|one| self.call(one)));
-        let (calls, others) = join(calls, Box::pin(self.run_each(others, permit))).await;
-        calls.into_iter().chain([others.map(drop)]).collect()
+        // The permit must be free before the calls end, because their handlers need one.
+        let others = async { self.run_each(others, permit).await.map(drop) };
+        let (calls, others) = join(calls, Box::pin(others)).await;
+        calls.into_iter().chain([others]).collect()
     }
 
     /// Prefers a recipient that need not wait, so that a busy consumer does not delay the others. Those that only park the

@@ -32,15 +32,28 @@ pub(super) struct Hold {
     /// Whether the last result, apart from the delays of retries, was a delay.
     was_delayed: bool,
     until: Option<Instant>,
+    /// Until when this instance waits for the result of its probe.
+    probing_until: Option<Instant>,
 }
 
 impl Hold {
-    pub(super) fn is_active(&self, now: Instant) -> bool {
+    fn is_active(&self, now: Instant) -> bool {
         self.until > Some(now)
+    }
+
+    /// Whether a probe has begun less than a pause ago, and has no result.
+    pub(super) fn is_probing(&self, now: Instant) -> bool {
+        self.probing_until.min(self.until) > Some(now)
+    }
+
+    /// Records the start of a request. During a hold, that is a probe.
+    pub(super) fn begin_request(&mut self, now: Instant) {
+        self.probing_until = self.is_active(now).then(|| now + PAUSE);
     }
 
     /// Returns the pause that all messages must make from now on, if that changes. Zero ends a pause.
     pub(super) fn record(&mut self, response: Response, now: Instant) -> Option<Duration> {
+        self.probing_until = None;
         match response {
             Response::Success => {
                 return std::mem::take(self)
@@ -90,6 +103,19 @@ mod tests {
             pauses([(0, first), (0, retry), (0, first)]),
             [None, None, Some(10)]
         );
+    }
+
+    #[test]
+    fn a_slow_probe_is_the_only_request_for_ten_seconds() {
+        let (mut hold, start) = (Hold::default(), Instant::now());
+        let probes =
+            |hold: &Hold| [9, 10].map(|at| hold.is_probing(start + Duration::from_secs(at)));
+        for expected in [false, false, true] {
+            hold.begin_request(start);
+            assert_eq!(probes(&hold), [expected, false]);
+            hold.record(failure(60, false), start);
+            assert_eq!(probes(&hold), [false; 2]);
+        }
     }
 
     #[test]

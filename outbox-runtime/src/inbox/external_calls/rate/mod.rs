@@ -35,7 +35,8 @@ const MAX_CLAIMS: usize = 2;
 const REVIEW_INTERVAL: Duration = Duration::from_secs(60);
 /// The microseconds without a turn that are tolerated. Closing a gap costs a transaction for each message behind it.
 const MAX_GAP: i64 = 60_000_000;
-/// The microseconds for which other messages wait for the result of a probe.
+/// The microseconds after which a message asks again while a probe runs. With a whole pause, it would also wait after a
+/// success.
 const PROBE_TIME: i64 = 1_000_000;
 const REVIEWING: &str = "reviewing the calls that wait for a rate limit";
 
@@ -98,6 +99,12 @@ impl RateLimits {
         let turn = store.turn_of(connection, unclaimed).await?;
         let (token_at, now) = store.lock_rate(connection, name).await?;
         let mut bucket = Bucket::new(spacing, token_at, now);
+        let wait_for_probe = |bucket: &mut Bucket| {
+            if lock(hold).is_probing(Instant::now()) {
+                bucket.token_at = bucket.token_at.max(now + PROBE_TIME);
+            }
+        };
+        wait_for_probe(&mut bucket);
         let at = match turn {
             // A duplicate waits for the turn of its call.
             Some((holder, at)) if holder != request.parked_id && at > now => Some(at),
@@ -106,9 +113,8 @@ impl RateLimits {
                     self.is_urgent(connection, pending, unclaimed, (request, &bucket, now));
                 let is_urgent = is_urgent.await?;
                 if bucket.take(is_urgent || turn.is_some(), now) {
-                    if lock(hold).is_active(Instant::now()) {
-                        bucket.token_at = bucket.token_at.max(now + PROBE_TIME);
-                    }
+                    lock(hold).begin_request(Instant::now());
+                    wait_for_probe(&mut bucket);
                     None
                 } else if is_urgent {
                     Some(bucket.token_at)

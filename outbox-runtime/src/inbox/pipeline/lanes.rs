@@ -351,7 +351,9 @@ pub(super) struct OpenLane {
 impl OpenLane {
     /// Finishes the current message. Returns its redeliveries, and the lane with the next message if there is one.
     pub(super) fn advance(mut self) -> (Vec<PendingAck>, Option<Self>) {
-        let (redelivered, next) = self.lanes.advance(&self.key);
+        let (mut redelivered, next) = self.lanes.advance(&self.key);
+        // A withdrawn message may not be handled, so none of its deliveries must be acknowledged.
+        redelivered.retain(|_| !self.current.is_withdrawn());
         // Another lane with this key can open from now on.
         self.is_closed = next.is_none();
         let lane = next.map(|next| {

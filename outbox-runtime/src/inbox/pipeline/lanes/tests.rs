@@ -65,6 +65,7 @@ struct Fixture {
     sizes: Arc<Semaphore>,
     in_progress: TaskTracker,
     counts: Counts,
+    withdrawn: CancellationToken,
 }
 
 impl Fixture {
@@ -75,6 +76,7 @@ impl Fixture {
             sizes: Arc::new(Semaphore::new(10)),
             in_progress: TaskTracker::new(),
             counts: Counts::default(),
+            withdrawn: CancellationToken::new(),
         }
     }
 
@@ -84,12 +86,8 @@ impl Fixture {
             Arc::clone(&self.sizes).try_acquire_owned().unwrap(),
         );
         let delivery = Delivery::new(message.clone(), CountedAck(self.counts.clone()));
-        self.lanes.receive(
-            delivery,
-            slot,
-            self.in_progress.token(),
-            &CancellationToken::new(),
-        )
+        self.lanes
+            .receive(delivery, slot, self.in_progress.token(), &self.withdrawn)
     }
 
     fn receive_first(&self, message: &Message) -> OpenLane {
@@ -207,4 +205,16 @@ fn all_messages_of_a_dropped_lane_are_redelivered() {
     fixture.assert_in_progress(0);
     // The lane can open again.
     fixture.receive_first(&current);
+}
+
+#[test]
+fn a_withdrawn_message_stands_for_none_of_its_redeliveries() {
+    let (mut fixture, first) = (Fixture::new(), message("a"));
+    let lane = fixture.receive_first(&first);
+    assert!(matches!(fixture.receive(&first), Received::Redelivered(_)));
+    std::mem::take(&mut fixture.withdrawn).cancel();
+    assert!(matches!(fixture.receive(&first), Received::Waiting));
+    let (redelivered, next) = lane.advance();
+    assert!(redelivered.is_empty());
+    assert!(!next.unwrap().current.is_withdrawn());
 }

@@ -27,6 +27,8 @@ pub(super) struct KeyedMessage<'a> {
     pub(super) handler: Handler,
     pub(super) message: &'a Message,
     pub(super) key: &'a str,
+    /// Whether it runs even after later events of its aggregate. See [`taken_from`](Self::taken_from).
+    pub(super) may_be_late: bool,
 }
 
 impl<'a> KeyedMessage<'a> {
@@ -35,7 +37,15 @@ impl<'a> KeyedMessage<'a> {
             handler,
             message,
             key,
+            may_be_late: false,
         }
+    }
+
+    /// For a parked message. Outside of its aggregate's lane, later events pass it on purpose: it is a dead letter with
+    /// `OnDead::Continue`, or waits for its number or its saga. And a call that has begun needs its handler.
+    pub(super) fn taken_from(mut self, lane: &str, taken: &TakenMessage) -> Self {
+        self.may_be_late = taken.call_id.is_some() || lane != taken.message.metadata.lane();
+        self
     }
 
     /// Its inbox row. With a `lane`, the claim also checks whether that lane is parked.

@@ -20,6 +20,7 @@ use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::incidents::ReplayCheck;
+use crate::inbox::keys::KeyedMessage;
 use crate::inbox::parking::Parking;
 use crate::inbox::prechecks::{AddedHandlers, Prechecks, Verdict};
 use crate::inbox::sharing::Sharing;
@@ -226,7 +227,14 @@ impl Attempts {
         open: &mut OpenClaims,
     ) -> Result<Calls<'a, 'b>, Failure> {
         let (context, mut calls) = (&*self.context, Calls::new(&self.batching));
-        let new = Vec::from_iter(rows.iter().filter(|row| row.is_new()).map(Row::keyed));
+        let new = rows.iter().filter(|row| row.is_new());
+        let new = Vec::from_iter(new.map(|row| match row.item.parked {
+            Some((lane, taken)) => row.keyed().taken_from(lane, taken),
+            None => KeyedMessage {
+                may_be_late: row.item.answer.is_some(),
+                ..row.keyed()
+            },
+        }));
         let mut verdicts = self.prechecks.run(transaction, &new).await?.into_iter();
         for (index, (row, attempt)) in rows.iter_mut().zip(attempts).enumerate() {
             let (consumer, key) = (row.item.handler.registration.consumer, row.keyed().key);

@@ -91,6 +91,7 @@ impl ExternalCalls {
         &self,
         transaction: &mut WriteTransaction,
         handler: Handler,
+        lane: &DueLane,
         taken: &'a TakenMessage,
     ) -> Result<Option<PendingCall<'a>>, Failure> {
         let call = match handler.registration.after {
@@ -111,6 +112,7 @@ impl ExternalCalls {
         if is_handled {
             return Ok(None);
         }
+        let keyed = keyed.taken_from(&lane.lane, taken);
         let mut verdicts = self.attempts.prechecks.run(transaction, &[keyed]).await?;
         let Some(Verdict::Run(replacement)) = verdicts.pop() else {
             // The attempt gets the same verdict, and finishes the message.

@@ -82,7 +82,8 @@ impl Prechecks {
         let mut verdicts = Vec::with_capacity(messages.len());
         for &keyed in messages {
             let metadata = &keyed.message.metadata;
-            let is_overtaken = self.added.is_in_doubt(keyed.handler, metadata)
+            let is_overtaken = !keyed.may_be_late
+                && self.added.is_in_doubt(keyed.handler, metadata)
                 && Box::pin(
                     self.added
                         .is_overtaken(&self.context, transaction, keyed, messages),

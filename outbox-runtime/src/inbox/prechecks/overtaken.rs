@@ -2,13 +2,13 @@
 //!
 //! A subscription repeats the events above the group's position, and a handler that was added later has no keys for
 //! them. Usually that is harmless, because it gets all of them in order (`subscription/registration.rs`). But its
-//! consumer can be further in two cases: it had handlers for other events before, or an instance of version 0.1.23 or
+//! consumer can be ahead in two cases: it had handlers for other events before, or an instance of version 0.1.23 or
 //! older has given it the next events without a new subscription. The old event would then overwrite newer state.
 //!
 //! Skipping all events that are older than the handler would lose those that wait at a deployment. And the inbox does not
 //! store aggregates. So one statement joins it with the outbox, which works only for a service that reads its own outbox
-//! with `DatabaseBroker`. That statement reads many rows, so its result is used for a while. An outdated result can miss
-//! an event, but never names a wrong one.
+//! with `DatabaseBroker`. That statement reads many rows, so its result is used for a while. An outdated result can only
+//! miss an event.
 
 use std::collections::{BTreeMap, HashSet};
 use std::time::Duration;
@@ -98,13 +98,13 @@ impl AddedHandlers {
                 context
                     .store()
                     .overtaken(transaction.connection(), group, key(handler), &keys);
-            let ids = ids
-                .await
-                .map_err(Error::database("checking the order for a new handler"))?;
-            *last = (
-                HashSet::from_iter(ids),
-                Instant::now() + MIN_USE.max(start.elapsed() * 20),
+            let ids = ids.await;
+            // A statement that keeps timing out must not stop the consumer, so a slow failure is not repeated at once either.
+            last.1 = Instant::now() + start.elapsed() * 20;
+            last.0 = HashSet::from_iter(
+                ids.map_err(Error::database("checking the order for a new handler"))?,
             );
+            last.1 = last.1.max(Instant::now() + MIN_USE);
         }
         let is_overtaken = last.0.contains(&event.message_id.as_uuid());
         if is_overtaken {

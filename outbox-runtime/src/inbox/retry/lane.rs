@@ -205,7 +205,11 @@ impl LaneRetries {
             return Ok(Next::Continue);
         }
         let failure = match context.handlers.find(&lane.consumer, metadata) {
-            Some(handler) => match self.calls.pending(&mut transaction, handler, taken).await {
+            Some(handler) => match self
+                .calls
+                .pending(&mut transaction, handler, lane, taken)
+                .await
+            {
                 Ok(None) => {
                     let items = &mut [Item::parked(handler, &lane.lane, taken, None)];
                     match self.attempts.run(ticket, items, Some(transaction)).await {

@@ -22,7 +22,7 @@
 //! handler would get an aggregate's next event first, and its older events afterwards.
 //!
 //! So a list that adds a handler ends all subscriptions, and withdraws their unfinished messages (`reader.rs`). The next
-//! subscriptions give the new handler all events from the position on. If its consumer has already handled later
+//! subscriptions give the new handler all events that the broker can still repeat. If its consumer has already handled later
 //! events, `prechecks/overtaken.rs` keeps the order.
 
 use std::collections::BTreeSet;

@@ -20,6 +20,7 @@ use tokio::sync::RwLock;
 on_each_database!(
     #[ci(all)]
     a_new_handler_skips_only_what_its_consumer_has_passed,
+    #[ci(all)]
     a_republished_event_makes_no_waiting_one_late,
 );
 
@@ -200,6 +201,7 @@ async fn a_new_consumer_gets_each_event_from_the_position_on_in_order() {
     bank.finish(&[1, 2, 3, 4]).await;
     old.stop().await.unwrap();
     bank.finish(&[1, 2, 3, 4, 5]).await;
+    bank.seen.wait_for("ledger", 0..1, 5).await;
     assert_eq!(bank.seen.of("ledger", 0), [1, 2, 3, 4, 5]);
 }
 
@@ -219,20 +221,21 @@ async fn a_new_handler_skips_only_what_its_consumer_has_passed<DB: TestDatabase>
     bank.finish(&[2, 3, 4, 5, 6]).await;
 }
 
-/// The copy of a handled event comes last in the outbox, and has the id of the original.
+/// The copy of a handled event comes last in the outbox, and has the message id of the original. The waiting event has a
+/// lower sequence, as a scheduled one can.
 async fn a_republished_event_makes_no_waiting_one_late<DB: TestDatabase>(fixture: Fixture<DB>) {
     let bank = Bank::new(fixture);
     let old = bank.start(&[INDEX]).await;
-    bank.commit(1, || Credited {}).await;
+    bank.commit(2, || Credited {}).await;
     bank.stop_at_first_event(old).await;
-    bank.commit(2, || Renamed {}).await;
+    bank.commit(1, || Renamed {}).await;
     let copy = bank.fixture.outbox.republish("added.search");
     let note = Note::new("ada", "a test").unwrap();
     copy.event_types(["Credited"]).finish(&note).await.unwrap();
     assert_eq!(bank.fixture.events().await, 3 * ACCOUNTS);
 
     let _new = bank.start(&[INDEX, RENAME]).await;
-    bank.finish(&[1, 2, 3]).await;
+    bank.finish(&[2, 1, 3]).await;
 }
 
 /// An instance of version 0.1.23 does the same when it repeats events after it has learnt of a new consumer.
@@ -265,12 +268,12 @@ async fn a_requeued_dead_letter_of_a_new_handler_is_not_skipped() {
     bank.commit(1, || Renamed {}).await;
     bank.commit(2, || Credited {}).await;
     bank.seen.refuses_renames.store(true, SeqCst);
-    let new = bank.start(&[INDEX, RENAME]).await;
-    bank.seen.wait_for("search", 0..ACCOUNTS, 2).await;
-    new.stop().await.unwrap();
-
-    bank.seen.refuses_renames.store(false, SeqCst);
     let _new = bank.start(&[INDEX, RENAME]).await;
+    bank.seen.wait_for("search", 0..ACCOUNTS, 2).await;
+
+    // The result of the check expires.
+    tokio::time::sleep(Duration::from_millis(1_500)).await;
+    bank.seen.refuses_renames.store(false, SeqCst);
     let requeued = bank.fixture.requeue(ParkedFilter::new().parked()).await;
     assert_eq!(requeued, ACCOUNTS as u64);
     bank.fixture.wait_for(PARKED_RENAMES, 0).await;

@@ -9,8 +9,9 @@ use sqlx::postgres::PgPoolOptions;
 
 use crate::statement_files::postgres_statements;
 
-/// Parts of statements that the runtime completes, and a block that has no plan.
-const INCOMPLETE: [&str; 12] = [
+/// Parts of statements that the runtime completes, and blocks that have no plan.
+const INCOMPLETE: [&str; 13] = [
+    "backlogs_prepare",
     "combined_rows",
     "count_rows",
     "parked_errors",

@@ -16,6 +16,7 @@ use std::time::Duration;
 use time::OffsetDateTime;
 use tokio::sync::Mutex;
 use tokio::time::Instant;
+use tracing::warn;
 use uuid::Uuid;
 
 use crate::domain::Metadata;
@@ -107,13 +108,17 @@ impl AddedHandlers {
             last.1 = last.1.max(Instant::now() + MIN_USE);
         }
         let is_overtaken = last.0.contains(&event.message_id.as_uuid());
-        if is_overtaken {
-            let text = format!(
-                "consumer `{}` skips message {} of {}, because that is older than its handler, and the consumer has \
-                 already handled a later event of the aggregate; republish it if it must be handled",
-                handler.name, event.message_id, event.event_type
+        // Each one is logged, because nothing else tells an operator what to republish.
+        if let Some(of) = event.aggregate.as_ref().filter(|_| is_overtaken) {
+            warn!(
+                consumer = handler.name,
+                message_id = %event.message_id,
+                event_type = event.event_type,
+                aggregate_type = of.aggregate_type,
+                aggregate_id = of.aggregate_id,
+                "a new handler skips an event, because its consumer has already handled a later one of the aggregate; \
+                 republish the event if it must be handled"
             );
-            keyed.warn(context, "overtaken events", text);
         }
         Ok(is_overtaken)
     }

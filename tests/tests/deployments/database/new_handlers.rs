@@ -12,7 +12,7 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
 use outbox_test_support::eventually;
 use outbox_tests::{
-    Fixture, RunningConsumer, TestDatabase, consumer_options, on_each_database, postgres,
+    Fixture, Log, RunningConsumer, TestDatabase, consumer_options, on_each_database, postgres,
 };
 use sqlx::{Postgres, Transaction};
 use tokio::sync::RwLock;
@@ -239,9 +239,10 @@ async fn a_republished_event_makes_no_waiting_one_late<DB: TestDatabase>(fixture
 }
 
 /// An instance of version 0.1.23 does the same when it repeats events after it has learnt of a new consumer.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn an_event_that_the_old_release_parks_after_a_later_one_is_skipped() {
+    let (log, _guard) = Log::record();
     let bank = Bank::new(postgres().await);
     let old = bank.start(&[INDEX]).await;
     let _gap = bank.hold_positions().await;
@@ -256,6 +257,15 @@ async fn an_event_that_the_old_release_parks_after_a_later_one_is_skipped() {
 
     let _new = bank.start(&[INDEX, RENAME]).await;
     bank.finish(&[2, 3]).await;
+    let log = log.text();
+    let warnings = Vec::from_iter(
+        log.lines()
+            .filter(|line| line.contains("a new handler skips")),
+    );
+    for account in 0..ACCOUNTS {
+        let id = format!("aggregate_id=\"{account}\"");
+        assert!(warnings.iter().any(|line| line.contains(&id)), "{id}");
+    }
 }
 
 /// With `OnDead::Continue`, the consumer has passed the dead letters on purpose.

@@ -26,6 +26,9 @@ use crate::inbox::keys::KeyedMessage;
 use crate::service::WriteTransaction;
 use crate::store::{ConsumerList, Error};
 
+/// The running instances learn of a new handler with the next renewal of their lease, by default within 5 s. They handle
+/// the events until then without it, so those count as older than the handler too.
+const UNTIL_KNOWN: Duration = Duration::from_secs(10);
 /// A result is used for this time, or for 20 times as long as its statement took if that is longer.
 const MIN_USE: Duration = Duration::from_secs(1);
 
@@ -61,8 +64,9 @@ impl AddedHandlers {
 
     /// Returns the handler's entry if the event is older than it. A republished event is late on purpose.
     fn added_after(&self, handler: Handler, event: &Metadata) -> Option<&Added> {
-        let is_older =
-            |added: &&Added| event.occurred_at < added.at && event.republished_for().is_none();
+        let is_older = |added: &&Added| {
+            event.occurred_at - added.at < UNTIL_KNOWN && event.republished_for().is_none()
+        };
         self.0.get(&key(handler)).filter(is_older)
     }
 

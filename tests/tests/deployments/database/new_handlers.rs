@@ -254,6 +254,9 @@ async fn an_event_that_the_old_release_parks_after_a_later_one_is_skipped() {
     announce.await.unwrap();
     bank.fixture.wait_for(PARKED_RENAMES, ACCOUNTS).await;
     old.stop().await.unwrap();
+    // The events occurred after the registration, before the old instance had learnt of it.
+    let earlier = "UPDATE inbox_consumer SET registered_at = registered_at - interval '5 seconds'";
+    bank.fixture.run_sql(earlier).await;
 
     let _new = bank.start(&[INDEX, RENAME]).await;
     bank.finish(&[2, 3]).await;

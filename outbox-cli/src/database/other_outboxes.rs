@@ -14,7 +14,7 @@ const UNKNOWN: &str = "unknown_outbox";
 /// Maximum number of outboxes that a text names.
 const MAX_NAMED: usize = 3;
 
-/// The other outboxes of a database. There are none if a service has used that of the URL.
+/// The other outboxes of a database. The lists are empty if a service has used the outbox that the URL selects.
 #[derive(Default)]
 pub(crate) struct OtherOutboxes {
     /// Those of this service.

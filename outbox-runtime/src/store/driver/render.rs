@@ -171,9 +171,11 @@ impl Names {
         }
         let mut rendered = String::with_capacity(sql.len() + 256);
         for token in tokens(sql) {
-            if OBJECTS.contains(&token) {
+            // Without optimization, a search in the lists for each token would slow down each start.
+            let can_be_name = token.starts_with("outbox_") || token.starts_with("inbox_");
+            if can_be_name && OBJECTS.contains(&token) {
                 rendered.push_str(&self.qualified_quoted(quote, token));
-            } else if INDEXES.contains(&token) {
+            } else if can_be_name && INDEXES.contains(&token) {
                 rendered.push_str(&format!("{quote}{}{token}{quote}", self.prefix));
             } else {
                 rendered.push_str(token);
@@ -252,6 +254,14 @@ mod tests {
             ),
             "CREATE INDEX \"b_outbox_message_business_key\" ON \"shop\".\"b_outbox_message\" (business_key)",
         );
+    }
+
+    #[test]
+    fn each_listed_name_gets_the_prefix() {
+        let names = Names::new(None, "x_").unwrap();
+        for name in OBJECTS.iter().chain(&INDEXES) {
+            assert_eq!(names.render(name), format!("\"x_{name}\""));
+        }
     }
 
     #[test]

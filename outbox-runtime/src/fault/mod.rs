@@ -5,7 +5,8 @@
 //!
 //! Install an [`Action`] at a [`Point`]:
 //!
-//! ```
+#![cfg_attr(feature = "fault-points", doc = "```")]
+#![cfg_attr(not(feature = "fault-points"), doc = "```ignore")]
 //! # #[tokio::main(flavor = "current_thread")]
 //! # async fn main() {
 //! use outbox_runtime::fault::{self, Action, Point, When};
@@ -19,7 +20,8 @@
 //! An action affects all outboxes in the process. If other tests run in the same process, start a child
 //! process and set the environment variable [`VARIABLE`] for it:
 //!
-//! ```
+#![cfg_attr(feature = "fault-points", doc = "```")]
+#![cfg_attr(not(feature = "fault-points"), doc = "```ignore")]
 //! # fn main() -> Result<(), Box<dyn std::error::Error>> {
 //! // The child process calls this function first. With `OUTBOX_FAULT=after-publish:kill:37` it aborts
 //! // after the 37th successful call to the broker, before it stores the position.

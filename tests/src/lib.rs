@@ -12,6 +12,8 @@ pub mod bank;
 pub mod brokers;
 mod cancel;
 mod database;
+#[cfg(any(feature = "postgres", feature = "mysql"))]
+mod database_names;
 #[cfg(all(feature = "sqlite", feature = "postgres"))]
 pub mod faults;
 mod foreign_writer;
@@ -43,7 +45,7 @@ pub use foreign_writer::insert_events;
 #[cfg(feature = "postgres")]
 pub use hanging_count::HangingCount;
 pub use log::Log;
-pub use message::message;
+pub use message::{message, raise};
 pub use mock_subscriber::{DeliveryOutcome, MockSubscriber};
 #[cfg(feature = "mysql")]
 pub use mysql::{mysql, mysql_on};
@@ -67,7 +69,7 @@ pub use sqlite::sqlite;
 ///
 /// With the feature `mysql`, they also run on MySQL, except for those after `not_on_mysql:`.
 ///
-/// CI runs a test on PostgreSQL, unless its name has a mark of [`by_tier!`], such as `#[slow]` or `#[ci(all)]`.
+/// CI runs a test on PostgreSQL, unless its name has a mark of `WRITING.md`, such as `#[slow]` or `#[ci(all)]`.
 #[macro_export]
 macro_rules! on_each_database {
     (not_on_mysql: $($(#$mark:tt)? $name:ident),+ $(,)?) => {

@@ -1,6 +1,8 @@
 use std::collections::BTreeMap;
 
-use outbox_runtime::{AggregateRef, DomainEvent, Message, MessageId, Metadata};
+use outbox_runtime::{
+    AggregateRef, Backend, DomainEvent, Message, MessageContext, MessageId, Metadata, Outbox,
+};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
@@ -26,4 +28,11 @@ pub fn message<E: DomainEvent>(event: &E, aggregate_id: &str, sequence: i64) -> 
         },
         payload: event.encode().expect("the event is serializable"),
     }
+}
+
+/// Commits an event without an aggregate.
+pub async fn raise<DB: Backend>(outbox: &Outbox<DB>, event: impl DomainEvent) {
+    let mut uow = outbox.begin(MessageContext::new()).await.unwrap();
+    uow.raise(event).unwrap();
+    uow.commit().await.unwrap();
 }

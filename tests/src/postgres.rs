@@ -4,8 +4,8 @@ use async_trait::async_trait;
 use outbox_runtime::Outbox;
 use sqlx::postgres::{PgConnectOptions, PgConnection, PgPoolOptions};
 use sqlx::{AssertSqlSafe, ConnectOptions, Connection, Pool, Postgres};
-use uuid::Uuid;
 
+use crate::database_names::{is_abandoned, new_name};
 use crate::{Fixture, TestDatabase};
 
 /// Creates a database on the shared server. A test that calls it has `#[ignore = "needs PostgreSQL"]`.
@@ -37,11 +37,14 @@ enum Tables {
 
 async fn create_on(server: &str, tables: Tables) -> (Pool<Postgres>, String) {
     let options: PgConnectOptions = server.parse().expect("a PostgreSQL URL");
-    let name = format!("outbox_test_{}", Uuid::new_v4().simple());
+    let name = new_name();
     let mut connection = options
         .connect()
         .await
         .expect("the server accepts connections");
+    if let Tables::Migrated = tables {
+        drop_abandoned(&mut connection).await;
+    }
     let template = match tables {
         Tables::None => "template1".to_owned(),
         Tables::Migrated => migrated_template(&mut connection, &options).await,
@@ -62,9 +65,23 @@ async fn create_on(server: &str, tables: Tables) -> (Pool<Postgres>, String) {
     (pool, url)
 }
 
+/// Drops the databases of tests that have ended. Each drop forces a checkpoint, so only one test at a time does it.
+async fn drop_abandoned(connection: &mut PgConnection) {
+    // A drop would wait for a connection that is still open.
+    let unused = "SELECT datname::text FROM pg_database
+        WHERE pg_try_advisory_lock(1) AND NOT EXISTS (SELECT FROM pg_stat_activity WHERE datid = pg_database.oid)";
+    let names = sqlx::query_scalar::<_, String>(unused);
+    let names = names.fetch_all(&mut *connection).await.expect(unused);
+    for name in names.iter().filter(|name| is_abandoned(name)) {
+        let drop = sqlx::query(AssertSqlSafe(format!("DROP DATABASE \"{name}\"")));
+        // A replication slot or a subscription can keep it.
+        let _left = drop.execute(&mut *connection).await;
+    }
+}
+
 /// The name of a database with all migrations, which the first caller creates. Copying it is faster than migrating.
 async fn migrated_template(connection: &mut PgConnection, options: &PgConnectOptions) -> String {
-    let draft = format!("outbox_test_{}", Uuid::new_v4().simple());
+    let draft = new_name();
     let pool = PgPoolOptions::new().connect_lazy_with(options.clone().database(&draft));
     let outbox = Outbox::<Postgres>::new("test", pool.clone());
     // A server can outlive a change of the migrations.
@@ -147,5 +164,30 @@ impl TestDatabase for Postgres {
             .fetch_all(pool)
             .await
             .expect(sql)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// With a server of the contributor, `cargo xtask test` runs this test before all others.
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn the_server_suits_the_tests() {
+        let server = PgConnection::connect(&outbox_test_support::postgres_url()).await;
+        let mut server = server.unwrap_or_else(|error| panic!("cannot connect: {error}"));
+        let settings =
+            "SELECT current_setting('is_superuser')::bool, current_setting('max_connections')::int";
+        let settings = sqlx::query_as(settings).fetch_one(&mut server).await;
+        let (is_superuser, connections): (bool, i32) = settings.unwrap();
+        assert!(
+            is_superuser,
+            "the user must be a superuser, because the tests create databases and roles"
+        );
+        assert!(
+            connections >= 100,
+            "`max_connections` must be at least 100, got {connections}"
+        );
     }
 }

@@ -19,18 +19,31 @@ use outbox_tests::{Fixture, TestDatabase, message, on_each_database};
 use outbox_tests::{RunningConsumer as Running, consumer_options as options};
 
 on_each_database!(
+    #[mysql]
     a_new_consumer_gets_what_the_old_release_receives,
+    #[mysql]
     a_new_event_type_reaches_its_handler_in_order,
+    #[mysql]
     a_new_version_is_handled_by_the_new_release,
+    #[mysql]
     a_version_that_is_published_first_waits_for_its_program,
+    #[mysql]
     a_new_enum_value_is_handled_by_the_new_release,
+    #[mysql]
     a_payload_that_no_release_can_decode_is_dead_after_one_attempt_of_each,
+    #[mysql]
     a_renamed_function_is_refused_at_startup,
+    #[mysql]
     another_consumer_name_is_a_new_consumer_and_is_reported,
+    #[mysql]
     a_removed_consumer_is_forgotten_on_request,
+    #[mysql]
     a_consumer_without_an_instance_ends_after_a_week,
+    #[mysql]
     a_program_of_web_handlers_and_one_of_workers_share_a_group,
+    #[mysql]
     after_a_rollback_the_messages_wait_for_the_next_release,
+    #[mysql]
     a_program_waits_until_the_others_know_its_handlers,
 );
 

@@ -18,11 +18,17 @@ pub(crate) struct Cli {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Task {
-    /// Installs and starts test servers, runs the tests and checks the book
+    /// Runs the unit tests and a test of each invariant, on PostgreSQL and SQLite
+    ///
+    /// It installs and starts PostgreSQL, unless OUTBOX_TEST_POSTGRES_URL names a server.
     Test(TestOptions),
     /// Runs everything that a change must pass: formatting, spelling, links, licences, clippy and
-    /// `cargo xtask test --require-all`
-    Ci,
+    /// `cargo xtask test --ci --require-all`
+    Ci {
+        /// Leave out the integration tests of `cargo xtask test`, because they have just run
+        #[arg(long)]
+        rest: bool,
+    },
     /// Checks the architecture rules, such as which module may import which
     Tidy,
     /// Compares the API, the flags and the routes with the lists of what is released
@@ -62,11 +68,15 @@ pub(crate) struct Policy {
 
 #[derive(Debug, Default, Args)]
 pub(crate) struct TestOptions {
-    /// Run only tests that need no server and little time. Installs nothing
-    #[arg(long, conflicts_with_all = ["full", "part", "require_all"])]
+    /// Leave out the tests that need a server. Installs nothing
+    #[arg(long, conflicts_with_all = ["ci", "full", "part", "require_all"])]
     pub(crate) quick: bool,
 
-    /// Also test clusters, server versions, TLS, other languages, each feature alone and the installation, with a random seed
+    /// Run the tests of CI: all crates and examples, MariaDB, four brokers and the book. Installs their servers
+    #[arg(long, conflicts_with_all = ["full", "part"])]
+    pub(crate) ci: bool,
+
+    /// Run the tests of CI, and also test clusters, server versions, TLS, other languages, each feature alone and the installation, with a random seed
     #[arg(long)]
     pub(crate) full: bool,
 
@@ -86,6 +96,7 @@ impl TestOptions {
     pub(crate) fn parts(&self) -> &[Part] {
         match self.full && self.part.is_empty() {
             true => Part::value_variants(),
+            false if self.ci => &[Part::Ci],
             false => &self.part,
         }
     }

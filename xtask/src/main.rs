@@ -38,7 +38,7 @@ fn run(task: Task) -> anyhow::Result<bool> {
     let workspace = Workspace::locate()?;
     match task {
         Task::Test(options) => steps::test::run(&workspace, &options),
-        Task::Ci => steps::ci::run(&workspace),
+        Task::Ci { rest } => steps::ci::run(&workspace, rest),
         Task::Tidy => tidy::run(&workspace),
         Task::Lists(options) => steps::test::lists(&workspace, options.write),
         Task::Book(options) => steps::book::run(&workspace, &options),

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::changes::DANGEROUS;
 
-/// `cargo xtask test` fails if an argument is missing here.
+/// CI fails if an argument is missing here.
 const RELEASED: &str = include_str!("../../../tests/released/lists/attributes.txt");
 
 /// An attribute, its argument, and a release of a pair in `DANGEROUS` that differs in it. An entity's fields have the

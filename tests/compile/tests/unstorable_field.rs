@@ -52,39 +52,43 @@ async fn clear<DB: Stores<Order>>(event: Envelope<OrderPaid>, uow: &mut UnitOfWo
 const BOTH_DATABASES: &str = "use outbox_runtime::{__private::sqlx, Outbox};
 pub struct Both(pub Outbox<sqlx::Sqlite>, pub Outbox<sqlx::Postgres>);";
 
-#[test]
-fn only_code_that_stores_the_field_fails_to_build() {
-    let runtime = runtime();
-    let errors = |program| build(&runtime, program);
-    assert_eq!(errors(AGGREGATE), [""; 0]);
+mod slow {
+    use super::*;
 
-    let program = format!("{AGGREGATE}{HANDLER}");
-    let errors = errors(&program);
-    assert_eq!(errors.len(), 1, "{errors:#?}");
-    assert!(errors[0].starts_with("program.rs:7:5: "), "{errors:?}");
-    assert!(errors[0].contains("use `i64` or `i32`"), "{errors:?}");
+    #[test]
+    fn only_code_that_stores_the_field_fails_to_build() {
+        let runtime = runtime();
+        let errors = |program| build(&runtime, program);
+        assert_eq!(errors(AGGREGATE), [""; 0]);
 
-    for (ty, stores, refuses, remedy) in [
-        ("u32", "Sqlite", "Postgres", "use `i64` or `i32`"),
-        ("Vec<String>", "Postgres", "Sqlite", "(json)]` on it"),
-    ] {
-        for (line, owner) in (3..).zip(["IN_VALUE_OBJECT", "IN_ENTITY", "IN_AGGREGATE"]) {
-            let fields = NESTED.replacen(owner, ty, 1);
-            let on = |database| {
-                let handler = HANDLER.replace("<DB: Stores<Order>>", "");
-                build(
-                    &runtime,
-                    &format!("{fields}{handler} type DB = sqlx::{database};"),
-                )
-            };
-            assert_eq!(on(stores), [""; 0]);
-            let errors = on(refuses);
-            assert_eq!(errors.len(), 1, "{errors:#?}");
-            assert!(
-                errors[0].starts_with(&format!("program.rs:{line}:")),
-                "{errors:?}"
-            );
-            assert!(errors[0].contains(remedy), "{errors:?}");
+        let program = format!("{AGGREGATE}{HANDLER}");
+        let errors = errors(&program);
+        assert_eq!(errors.len(), 1, "{errors:#?}");
+        assert!(errors[0].starts_with("program.rs:7:5: "), "{errors:?}");
+        assert!(errors[0].contains("use `i64` or `i32`"), "{errors:?}");
+
+        for (ty, stores, refuses, remedy) in [
+            ("u32", "Sqlite", "Postgres", "use `i64` or `i32`"),
+            ("Vec<String>", "Postgres", "Sqlite", "(json)]` on it"),
+        ] {
+            for (line, owner) in (3..).zip(["IN_VALUE_OBJECT", "IN_ENTITY", "IN_AGGREGATE"]) {
+                let fields = NESTED.replacen(owner, ty, 1);
+                let on = |database| {
+                    let handler = HANDLER.replace("<DB: Stores<Order>>", "");
+                    build(
+                        &runtime,
+                        &format!("{fields}{handler} type DB = sqlx::{database};"),
+                    )
+                };
+                assert_eq!(on(stores), [""; 0]);
+                let errors = on(refuses);
+                assert_eq!(errors.len(), 1, "{errors:#?}");
+                assert!(
+                    errors[0].starts_with(&format!("program.rs:{line}:")),
+                    "{errors:?}"
+                );
+                assert!(errors[0].contains(remedy), "{errors:?}");
+            }
         }
     }
 }

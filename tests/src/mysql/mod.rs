@@ -1,23 +1,18 @@
 mod translation;
 
 use async_trait::async_trait;
-use rustix::io::Errno;
-use rustix::process::{Pid, test_kill_process};
 use sqlx::mysql::{MySqlConnectOptions, MySqlConnection, MySqlPoolOptions};
 use sqlx::{AssertSqlSafe, ConnectOptions, Connection, Executor, MySql, Pool, Row};
-use uuid::Uuid;
 
+use crate::database_names::{is_abandoned, new_name};
 use crate::{Fixture, TestDatabase};
-
-/// The start of each database's name. The id of its process follows.
-const PREFIX: &str = "outboxtest_";
 
 /// The tests' own tables compare texts as on the other databases.
 const COLLATION: &str =
     "CHARACTER SET utf8mb4 /*!80000 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */";
 
-/// Creates a database on the shared server. A test that calls it has `#[ignore = "needs MySQL"]`, and `mysql` in its
-/// name or its module.
+/// Creates a database on the shared server. A test that calls it has `#[ignore = "needs MySQL"]`, and `mysql` or
+/// `mariadb` in its path.
 pub async fn mysql() -> Fixture<MySql> {
     mysql_on(&outbox_test_support::mysql_url()).await
 }
@@ -34,11 +29,7 @@ async fn create_on(server: &str) -> (Pool<MySql>, String) {
         .connect()
         .await
         .expect("the server accepts connections");
-    let name = format!(
-        "{PREFIX}{}_{:08x}",
-        std::process::id(),
-        Uuid::new_v4().as_fields().0
-    );
+    let name = new_name();
     let create = format!("CREATE DATABASE {name} {COLLATION}");
     connection
         .execute(AssertSqlSafe(create))
@@ -61,20 +52,13 @@ async fn drop_abandoned(connection: &mut MySqlConnection) -> sqlx::Result<()> {
     let list = "SET lock_wait_timeout = 1, innodb_lock_wait_timeout = 1; SHOW DATABASES";
     for row in connection.fetch_all(list).await? {
         let name: String = row.try_get_unchecked(0)?;
-        let has_ended =
-            owner_of(&name).is_some_and(|pid| test_kill_process(pid) == Err(Errno::SRCH));
         let claim = format!("SELECT get_lock('{name}', 0)");
-        if has_ended && MySql::number_in(connection, &claim).await == 1 {
+        if is_abandoned(&name) && MySql::number_in(connection, &claim).await == 1 {
             let drop = format!("DROP DATABASE IF EXISTS {name}");
             let _left_for_the_next_test = connection.execute(AssertSqlSafe(drop)).await;
         }
     }
     Ok(())
-}
-
-fn owner_of(database: &str) -> Option<Pid> {
-    let (pid, _) = database.strip_prefix(PREFIX)?.split_once('_')?;
-    Pid::from_raw(pid.parse().ok()?)
 }
 
 /// The first column of all rows. Without arguments, the server sends each type as text.

@@ -15,9 +15,7 @@
     feature = "redis"
 ))]
 mod capabilities;
-mod debezium;
 mod handling;
-mod interop;
 #[cfg(feature = "kafka")]
 mod kafka;
 #[allow(dead_code, reason = "each broker uses a part of it")]
@@ -30,3 +28,9 @@ mod rabbitmq;
 mod redis;
 #[cfg(any(feature = "kafka", feature = "nats"))]
 mod sequences;
+
+#[path = ""]
+mod slow {
+    mod debezium;
+    mod interop;
+}

@@ -113,7 +113,7 @@ fn app<DB: Backend>(outbox: &Outbox<DB>) -> App<DB> {
         .without_relay()
         .without_consumers()
         .without_table_check::<bank::Account>()
-        .without_table_check::<crate::pgbouncer::Page>()
+        .without_table_check::<crate::slow::pgbouncer::Page>()
         .without_table_check::<Note>()
         .without_table_check::<PostgresSample>()
         .without_table_check::<SqliteSample>()

@@ -173,7 +173,7 @@ where
         .without_relay()
         .without_consumers()
         .without_table_check::<bank::Account>()
-        .without_table_check::<crate::pgbouncer::Page>()
+        .without_table_check::<crate::slow::pgbouncer::Page>()
         .without_table_check::<Note>()
         .without_table_check::<Reading>()
         .without_table_check::<Parcel>()

@@ -17,10 +17,14 @@ mod log_tailing;
 mod notes;
 mod notifications;
 mod old_data;
-mod pgbouncer;
 mod releases;
 mod restrictions;
 mod routing;
-mod servers;
 mod services;
 mod side_tasks;
+
+#[path = ""]
+mod slow {
+    pub(crate) mod pgbouncer;
+    mod servers;
+}

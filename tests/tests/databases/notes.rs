@@ -45,7 +45,7 @@ pub async fn create_notes<DB: TestDatabase>(fixture: &Fixture<DB>) {
 pub fn app<DB: Backend>(outbox: &Outbox<DB>) -> App<DB> {
     App::new(outbox.clone())
         .without_table_check::<bank::Account>()
-        .without_table_check::<crate::pgbouncer::Page>()
+        .without_table_check::<crate::slow::pgbouncer::Page>()
         .select_consumers(|name| name == "filing")
         .without_table_check::<Reading>()
         .without_table_check::<Parcel>()

@@ -15,7 +15,9 @@ use crate::program::{BILLING, SHOP};
 use crate::site::{Site, SiteDb, note, start, stop};
 
 on_each_database!(
+    #[mysql]
     a_web_process_leaves_all_events_to_the_worker,
+    #[mysql]
     only_the_events_of_an_absent_module_wait,
     a_forgotten_module_holds_nothing_back,
     an_instance_without_a_new_module_releases_its_shards,
@@ -153,6 +155,7 @@ async fn a_wrapper_and_a_module_that_never_started_are_reported() {
     eventually!(log.text().contains("through another publisher"));
 }
 
+#[cfg(feature = "all-tests")]
 mod slow {
     use super::*;
 

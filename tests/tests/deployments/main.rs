@@ -7,13 +7,22 @@
     clippy::indexing_slicing,
     unreachable_pub
 )]
+#![cfg_attr(not(feature = "all-tests"), allow(unused))]
 
+#[cfg(feature = "all-tests")]
 mod announcements;
-mod database;
+mod database_broker;
+#[cfg(feature = "all-tests")]
 mod days;
 mod in_process;
-mod life;
+#[cfg(feature = "all-tests")]
 mod own_writes;
 mod program;
 mod settings;
 mod site;
+
+#[cfg(feature = "all-tests")]
+#[path = ""]
+mod slow {
+    mod life;
+}

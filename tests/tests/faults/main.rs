@@ -7,6 +7,7 @@
     clippy::indexing_slicing,
     unreachable_pub
 )]
+#![cfg_attr(not(feature = "all-tests"), allow(unused))]
 
 mod matrix;
 mod proof;

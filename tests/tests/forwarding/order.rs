@@ -24,7 +24,7 @@ macro_rules! on_broker {
             async fn with_postgres() {
                 let env = BrokerEnv::<outbox_tests::brokers::$broker>::shared();
                 let fixture = outbox_tests::postgres().await;
-                super::a_hundred_aggregates_arrive_in_order(fixture, env.broker()).await;
+                crate::order::a_hundred_aggregates_arrive_in_order(fixture, env.broker()).await;
             }
 
             #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -32,16 +32,18 @@ macro_rules! on_broker {
             async fn with_sqlite() {
                 let env = BrokerEnv::<outbox_tests::brokers::$broker>::shared();
                 let fixture = outbox_tests::sqlite().await;
-                super::a_hundred_aggregates_arrive_in_order(fixture, env.broker()).await;
+                crate::order::a_hundred_aggregates_arrive_in_order(fixture, env.broker()).await;
             }
         }
     };
 }
 
-on_broker!(kafka, "kafka", Kafka);
-on_broker!(nats, "nats", Nats);
-on_broker!(rabbitmq, "rabbitmq", RabbitMq);
-on_broker!(redis, "redis", Redis);
+mod slow {
+    on_broker!(kafka, "kafka", Kafka);
+    on_broker!(nats, "nats", Nats);
+    on_broker!(rabbitmq, "rabbitmq", RabbitMq);
+    on_broker!(redis, "redis", Redis);
+}
 
 const ACCOUNTS: i64 = 100;
 const DEPOSITS: i64 = 3;

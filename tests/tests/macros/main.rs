@@ -14,11 +14,13 @@
 mod aggregates;
 mod aliases;
 mod compatibility;
+#[cfg(feature = "all-tests")]
 mod derives;
 mod events;
 mod field_checks;
 mod handlers;
 mod hygiene;
+#[cfg(feature = "all-tests")]
 mod lints;
 mod storage;
 mod wire_names;

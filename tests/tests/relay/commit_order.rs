@@ -21,6 +21,7 @@ on_database_servers!(
     #[ci(all)]
     a_long_transaction_on_other_tables_delays_nothing,
     many_gaps_beside_an_open_transaction_are_relayed_in_order,
+    #[mysql]
     writers_that_race_and_relays_that_crash_lose_and_reorder_nothing,
 );
 

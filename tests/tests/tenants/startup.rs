@@ -7,8 +7,11 @@ use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
 use crate::shop::*;
 
 on_each_database!(
+    #[mysql]
     each_key_without_the_tenant_gets_a_warning,
+    #[mysql]
     stored_rows_without_a_tenant_get_a_warning,
+    #[mysql]
     a_switch_that_would_lose_running_sagas_is_refused,
 );
 

@@ -11,11 +11,15 @@ mod payloads;
 mod recorder;
 mod shop;
 mod spans;
+#[cfg(feature = "all-tests")]
 mod stored_values;
 
 use outbox_runtime::{App, Backend, Outbox};
 
 /// An app for `shop.rs`, which does not have the tables of other tests.
 fn new_app<DB: Backend>(outbox: &Outbox<DB>) -> App<DB> {
-    App::new(outbox.clone()).without_table_check::<stored_values::Person>()
+    let app = App::new(outbox.clone());
+    #[cfg(feature = "all-tests")]
+    let app = app.without_table_check::<stored_values::Person>();
+    app
 }

@@ -8,7 +8,9 @@ use super::recorder::{install, text};
 use super::shop::{Billing, Failing, ShopDb, app, open_shop, place, placed, relay_options, stop};
 
 on_each_database!(
+    #[mysql]
     no_payload_is_logged_by_the_relay,
+    #[mysql]
     no_payload_is_logged_by_a_consumer,
     a_timeout_is_logged_with_its_handler_and_message,
 );

@@ -11,7 +11,10 @@ use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, bank, on_each_database, quick};
 use serde::{Deserialize, Serialize};
 
-on_each_database!(rejected_values_are_not_quoted);
+on_each_database!(
+    #[mysql]
+    rejected_values_are_not_quoted
+);
 
 const MARKER: &str = "MARKER-4711";
 

@@ -8,6 +8,7 @@ use outbox_tests::{Fixture, on_each_database};
 on_each_database!(
     a_change_and_its_events_commit_together,
     a_rollback_and_a_drop_leave_nothing,
+    #[mysql]
     cancelled_units_leave_nothing_or_everything,
     one_refused_row_rolls_back_all,
     events_raised_after_the_last_save_are_not_lost,

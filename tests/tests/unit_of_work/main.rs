@@ -5,6 +5,7 @@
     clippy::panic,
     clippy::indexing_slicing
 )]
+#![cfg_attr(not(feature = "all-tests"), allow(unused))]
 
 mod atomicity;
 mod cancelled;
@@ -18,7 +19,9 @@ mod extreme_values;
 mod fakes;
 mod forgotten;
 mod joined;
+#[cfg(feature = "all-tests")]
 mod joined_events;
+#[cfg(feature = "all-tests")]
 mod large;
 mod limits;
 mod not_committed;
@@ -27,6 +30,7 @@ mod persistence;
 mod round_trips;
 mod savepoints;
 mod stored_values;
+#[cfg(feature = "all-tests")]
 mod tables;
 #[cfg(feature = "postgres")]
 mod unknown_outcome;

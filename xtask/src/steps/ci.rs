@@ -10,8 +10,8 @@ use crate::install::{CARGO_DENY, LYCHEE, TYPOS};
 use crate::report::{Outcome, Report};
 use crate::workspace::{CLIPPY, Workspace, command};
 
-/// Runs all steps, even after one has failed.
-pub(crate) fn run(workspace: &Workspace) -> Result<bool> {
+/// Runs all steps, even after one has failed. `is_rest` leaves out the integration tests of `cargo xtask test`.
+pub(crate) fn run(workspace: &Workspace, is_rest: bool) -> Result<bool> {
     let policy = Policy {
         require_all: true,
         no_install: false,
@@ -45,6 +45,8 @@ pub(crate) fn run(workspace: &Workspace) -> Result<bool> {
         deny.args(["bans", "licenses", "sources"]);
         outcome_of(deny.current_dir(&workspace.root))
     })?;
+    let passed = is_rest.then(|| test::basic::filter(workspace));
+    let passed = passed.transpose()?;
     // `cargo clippy` would check all packages and their dependencies a second time.
     let workspace = &Workspace {
         is_linted: true,
@@ -52,10 +54,11 @@ pub(crate) fn run(workspace: &Workspace) -> Result<bool> {
     };
     report.step("clippy refuses a warning", || refuses_a_warning(workspace))?;
     let options = TestOptions {
+        ci: true,
         policy,
         ..TestOptions::default()
     };
-    test::steps(workspace, &options, &mut report)?;
+    test::steps(workspace, &options, passed.as_deref(), &mut report)?;
     Ok(report.finish())
 }
 

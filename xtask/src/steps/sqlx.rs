@@ -80,8 +80,9 @@ fn raise(workspace: &Workspace) -> Result<bool> {
     for lock in LOCKS.iter().skip(1) {
         update(lock, &[&format!("sqlx@{old}"), "--precise", new])?;
     }
-    // The runtime uses the transactions and the sockets of `sqlx-core`. The default tests cover both.
-    let status = process::run(workspace.cargo().args(["xtask", "test", "--require-all"]))?;
+    // The runtime uses the transactions and the sockets of `sqlx-core`. The tests of CI cover both.
+    let tests = ["xtask", "test", "--ci", "--require-all"];
+    let status = process::run(workspace.cargo().args(tests))?;
     ensure!(
         status.success(),
         "the tests fail with sqlx {new}, so the pin stays at {old}; adapt the runtime, and repeat"

@@ -12,6 +12,10 @@ mod balanced;
 mod console;
 mod contracts;
 mod explore;
-mod kill_restart;
 mod one_process;
 mod support;
+
+#[path = ""]
+mod slow {
+    mod kill_restart;
+}

@@ -65,7 +65,7 @@ async fn ship(event: &Ordered, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()>
 }
 
 /// A static filter would lose spans only beside a log that also wants them, so this one has the level `info`. It also
-/// must be the only subscriber of the process, as under `cargo xtask test`.
+/// must be the only subscriber of the process, as under `cargo xtask test --ci`.
 fn install(report: impl Fn(Failure) + Send + Sync + 'static) {
     // ANCHOR: install
     let log = tracing_subscriber::fmt::layer().with_filter(EnvFilter::new("info,shop=debug"));

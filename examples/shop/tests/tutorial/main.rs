@@ -73,6 +73,8 @@ mod slow {
         let mut terminal = Terminal::new(&target.join("debug"));
         // A reader may write the service description.
         terminal.run("export CI=false");
+        // Cargo's defaults make each build of the runtime much slower.
+        terminal.run("export CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_DEBUG=false");
         terminal.run(&format!("export CARGO_TARGET_DIR={target:?}"));
         for page in pages::all() {
             page.write_files(terminal.folder());

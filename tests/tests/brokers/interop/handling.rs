@@ -12,8 +12,8 @@ use serde_json::{Value, json};
 use time::macros::datetime;
 use uuid::Uuid;
 
-use crate::interop::python::write;
-use crate::interop::service::Service;
+use super::python::write;
+use super::service::Service;
 
 /// Attributes that any producer has, in all modes, each event twice in a row and all once more.
 pub(crate) async fn foreign_events_have_their_effect_once_and_in_order<B: TestBroker>() {

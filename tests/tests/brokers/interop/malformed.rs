@@ -7,8 +7,8 @@ use outbox_tests::brokers::TestBroker;
 use outbox_tests::brokers::suite::BrokerEnv;
 use serde_json::{Value, json};
 
-use crate::interop::python::write;
-use crate::interop::service::Service;
+use super::python::write;
+use super::service::Service;
 
 const STRUCTURED: &str = "application/cloudevents+json";
 const JSON: &str = "application/json";

@@ -12,7 +12,7 @@ use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 use time::macros::datetime;
 
-use crate::interop::python::Reading;
+use super::python::Reading;
 
 const AT: OffsetDateTime = datetime!(2026-02-24 10:11:12.123456789 +1);
 

@@ -96,19 +96,15 @@ async fn a_paused_partition_is_revoked_and_read_again_when_it_returns() {
     }
 }
 
-mod slow {
-    use super::*;
-
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    async fn refused_commits_are_reported_until_one_succeeds() {
-        let refused = RDKafkaRespErr::RD_KAFKA_RESP_ERR_OFFSET_METADATA_TOO_LARGE;
-        let (mock, url, deliveries) = refuse_commits(&[refused; 1000]).await;
-        eventually!(deliveries.problem().is_some());
-        let problem = deliveries.problem().unwrap();
-        let expected = "can't commit offsets: Broker: Offset metadata string too large;";
-        assert!(problem.starts_with(expected), "{problem}");
-        mock.clear_request_errors(RDKafkaApiKey::OffsetCommit);
-        eventually!(is_committed(&url, 1).await);
-        eventually!(deliveries.problem().is_none());
-    }
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn refused_commits_are_reported_until_one_succeeds() {
+    let refused = RDKafkaRespErr::RD_KAFKA_RESP_ERR_OFFSET_METADATA_TOO_LARGE;
+    let (mock, url, deliveries) = refuse_commits(&[refused; 1000]).await;
+    eventually!(deliveries.problem().is_some());
+    let problem = deliveries.problem().unwrap();
+    let expected = "can't commit offsets: Broker: Offset metadata string too large;";
+    assert!(problem.starts_with(expected), "{problem}");
+    mock.clear_request_errors(RDKafkaApiKey::OffsetCommit);
+    eventually!(is_committed(&url, 1).await);
+    eventually!(deliveries.problem().is_none());
 }

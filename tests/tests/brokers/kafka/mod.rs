@@ -1,17 +1,23 @@
 //! The suite of brokers against Kafka, and what only that has.
 
-mod callbacks;
-mod cluster;
 mod faults;
 mod fetching;
 mod gaps;
 mod groups;
-mod losses;
 mod plain;
 mod records;
-mod security;
 mod settings;
 mod wire;
+
+#[path = ""]
+mod slow {
+    use super::*;
+
+    mod callbacks;
+    mod cluster;
+    mod losses;
+    mod security;
+}
 
 outbox_tests::broker_suite!(kafka, outbox_tests::brokers::Kafka);
 crate::handling::handling_suite!(kafka, outbox_tests::brokers::Kafka);

@@ -2,16 +2,22 @@
 
 mod batches;
 mod callbacks;
-mod cluster;
 mod consuming;
-mod current;
 mod gaps;
 mod limits;
 mod losses;
-mod security;
 mod sending;
 mod settings;
 mod support;
+
+#[path = ""]
+mod slow {
+    use super::*;
+
+    mod cluster;
+    mod current;
+    mod security;
+}
 
 outbox_tests::broker_suite!(nats, outbox_tests::brokers::Nats);
 crate::handling::handling_suite!(nats, outbox_tests::brokers::Nats);

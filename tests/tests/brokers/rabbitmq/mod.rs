@@ -1,14 +1,20 @@
 //! The suite of brokers against RabbitMQ, and what only that has.
 
 mod binary;
-mod cluster;
 mod delivery_limit;
 mod queues;
 mod reading;
-mod security;
 mod sending;
 mod service;
 mod settings;
+
+#[path = ""]
+mod slow {
+    use super::*;
+
+    mod cluster;
+    mod security;
+}
 
 use lapin::options::QueueDeclareOptions;
 use lapin::types::{AMQPValue, FieldTable};

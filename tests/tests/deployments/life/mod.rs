@@ -125,7 +125,7 @@ lives! {
     on_nats: postgres, real::<outbox_tests::brokers::Nats>(), 7..8;
 }
 
-mod slow {
+mod more {
     use std::sync::atomic::Ordering;
 
     use outbox_runtime::dead_letters::ParkedFilter;
@@ -206,10 +206,10 @@ mod slow {
         database_on_postgres: postgres, database(), 80..86;
         #[cfg(feature = "mysql")]
         #[ignore = "needs MySQL"]
-        on_mysql: mysql, in_process(), 90..96;
+        on_mariadb: mysql, in_process(), 90..96;
         #[cfg(feature = "mysql")]
         #[ignore = "needs MySQL"]
-        database_on_mysql: mysql, database(), 100..103;
+        database_on_mariadb: mysql, database(), 100..103;
         #[cfg(feature = "nats")]
         #[ignore = "needs PostgreSQL and NATS"]
         on_nats: postgres, real::<outbox_tests::brokers::Nats>(), 40..46;

@@ -1,6 +1,7 @@
 //! Processes of one service with different settings.
 
 mod broker;
+#[cfg(feature = "all-tests")]
 mod further_outbox;
 mod retention;
 

@@ -11,6 +11,7 @@ use crate::program::SHOP;
 use crate::site::{Site, SiteDb, start};
 
 on_each_database!(
+    #[mysql]
     the_longest_age_applies_while_its_worker_is_down,
     #[ci(all)]
     some_keys_have_a_longer_lifetime_also_after_a_rename,

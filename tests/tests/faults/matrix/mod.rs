@@ -1,9 +1,9 @@
 //! Each cell of the fault matrix as a test, with fewer messages than in `cargo xtask faults`.
 //! `tests/README.md` lists the failure that each test covers.
 
+#[cfg(feature = "all-tests")]
 mod broken_on_purpose;
-#[cfg(feature = "brokers")]
-mod on_brokers;
+#[cfg(feature = "all-tests")]
 mod on_database;
 mod run;
 
@@ -53,6 +53,7 @@ macro_rules! on_both {
 pub(crate) use on_both;
 
 on_both!(
+    #[mysql]
     killed_at_random,
     #[slow]
     killed_before_commit,
@@ -76,11 +77,11 @@ on_both!(
     killed_in_shared,
     #[slow]
     steps_fail,
-    #[slow]
+    #[slow(mysql)]
     database_restarted,
-    #[slow]
+    #[slow(mysql)]
     restore,
-    #[slow]
+    #[slow(mysql)]
     connections_cut,
     #[slow]
     listener_cut,
@@ -98,6 +99,7 @@ on_both!(
     slow_publish,
     #[slow]
     slow_handler,
+    #[mysql]
     process_clocks,
     #[slow]
     poison,
@@ -114,59 +116,69 @@ on_both!(
     one_aggregate,
     #[slow]
     crowd,
-    #[slow]
+    #[slow(mysql)]
     old_snapshot,
     #[slow]
     a_short_soak,
 );
 
-mod with_standby {
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    #[ignore = "needs PostgreSQL"]
-    async fn failover_synchronous_1() {
-        super::failover_synchronous_1::<sqlx::Postgres>().await;
+#[cfg(feature = "all-tests")]
+#[path = ""]
+mod slow {
+    use super::*;
+
+    #[cfg(feature = "brokers")]
+    mod on_brokers;
+
+    mod with_standby {
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        #[ignore = "needs PostgreSQL"]
+        async fn failover_synchronous_1() {
+            super::failover_synchronous_1::<sqlx::Postgres>().await;
+        }
+
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        #[ignore = "needs PostgreSQL"]
+        async fn failover_synchronous_3() {
+            super::failover_synchronous_3::<sqlx::Postgres>().await;
+        }
+
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        #[ignore = "needs PostgreSQL"]
+        async fn failover_asynchronous_1() {
+            super::failover_asynchronous_1::<sqlx::Postgres>().await;
+        }
+
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        #[ignore = "needs PostgreSQL"]
+        async fn failover_asynchronous_3() {
+            super::failover_asynchronous_3::<sqlx::Postgres>().await;
+        }
     }
 
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    #[ignore = "needs PostgreSQL"]
-    async fn failover_synchronous_3() {
-        super::failover_synchronous_3::<sqlx::Postgres>().await;
-    }
+    #[cfg(feature = "mysql")]
+    mod with_replica_on_mysql {
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        #[ignore = "needs MySQL"]
+        async fn failover_synchronous_3() {
+            super::failover_synchronous_3::<sqlx::MySql>().await;
+        }
 
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    #[ignore = "needs PostgreSQL"]
-    async fn failover_asynchronous_1() {
-        super::failover_asynchronous_1::<sqlx::Postgres>().await;
-    }
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        #[ignore = "needs MySQL"]
+        async fn failover_asynchronous_1() {
+            super::failover_asynchronous_1::<sqlx::MySql>().await;
+        }
 
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    #[ignore = "needs PostgreSQL"]
-    async fn failover_asynchronous_3() {
-        super::failover_asynchronous_3::<sqlx::Postgres>().await;
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        #[ignore = "needs MySQL"]
+        async fn failover_asynchronous_3() {
+            super::failover_asynchronous_3::<sqlx::MySql>().await;
+        }
     }
 }
 
-#[cfg(feature = "mysql")]
-mod with_replica_on_mysql {
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    #[ignore = "needs MySQL"]
-    async fn failover_synchronous_3() {
-        super::failover_synchronous_3::<sqlx::MySql>().await;
-    }
-
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    #[ignore = "needs MySQL"]
-    async fn failover_asynchronous_1() {
-        super::failover_asynchronous_1::<sqlx::MySql>().await;
-    }
-
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    #[ignore = "needs MySQL"]
-    async fn failover_asynchronous_3() {
-        super::failover_asynchronous_3::<sqlx::MySql>().await;
-    }
-}
-
+#[cfg(feature = "all-tests")]
 mod with_libfaketime {
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     #[ignore = "needs libfaketime and PostgreSQL"]

@@ -23,6 +23,7 @@ macro_rules! cells {
 }
 
 cells! {
+    #[mysql]
     killed_at_random: Fault::KilledAtRandom, 200;
     #[slow]
     killed_before_settle: Fault::KilledAt(Point::BeforeSettle), 100;

@@ -140,6 +140,7 @@ async fn drain_behind_an_open_transaction<DB: TestDatabase>(fixture: Fixture<DB>
     check(&fixture, grown);
 }
 
+#[cfg(feature = "all-tests")]
 mod slow {
     use super::*;
 

@@ -102,6 +102,7 @@ async fn separate_outbox<DB: ProofDb>(fixture: &Fixture<DB>) -> Outbox<DB> {
     Outbox::new("test", pool)
 }
 
+#[cfg(feature = "all-tests")]
 mod slow {
     use super::*;
 
@@ -121,7 +122,7 @@ mod slow {
     #[cfg(feature = "mysql")]
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     #[ignore = "needs MySQL"]
-    async fn fifty_thousand_events_of_32_writers_on_mysql() {
+    async fn fifty_thousand_events_of_32_writers_on_mariadb() {
         none_is_lost_or_out_of_order(outbox_tests::mysql().await, of_32_writers(50_000)).await;
     }
 

@@ -2,7 +2,9 @@
 
 mod reused_ids;
 mod settings;
+#[cfg(feature = "all-tests")]
 mod slot;
+#[cfg(feature = "all-tests")]
 mod standby;
 
 use std::time::Duration;

@@ -95,8 +95,9 @@ pub(super) fn advice(root: &Path) -> Option<String> {
     let paths = git(&[&diff[..], &[commit.trim(), "--"]].concat())?
         + &git(&["ls-files", "--others", "--exclude-standard", "-z"])?;
     let parts = parts_of(paths.split('\0'));
-    (!parts.is_empty())
-        .then(|| format!("The {changes} also need: cargo xtask test --full --part {parts}"))
+    (!parts.is_empty()).then(|| {
+        format!("The {changes} need `.ci/run`, and then: cargo xtask test --full --part {parts}")
+    })
 }
 
 fn git(root: &Path, arguments: &[&str]) -> Option<String> {
@@ -203,12 +204,12 @@ mod tests {
         }
     }
 
-    /// The advice follows a run of the default tests.
+    /// The advice names `.ci/run` instead of the part `ci`.
     #[test]
     fn each_other_part_has_a_rule() {
         for part in Part::value_variants()
             .iter()
-            .filter(|part| **part != Part::Default)
+            .filter(|part| **part != Part::Ci)
         {
             assert!(
                 RULES.iter().any(|(_, parts)| parts.contains(part)),
@@ -235,11 +236,10 @@ mod tests {
         write_into(root, "drivers");
         assert_eq!(
             advice(root).unwrap(),
-            "The changes since main also need: cargo xtask test --full --part brokers,drivers"
+            "The changes since main need `.ci/run`, and then: cargo xtask test --full --part brokers,drivers"
         );
 
-        let uncommitted =
-            "The uncommitted changes also need: cargo xtask test --full --part drivers";
+        let uncommitted = "The uncommitted changes need `.ci/run`, and then: cargo xtask test --full --part drivers";
         run(
             root,
             "clone --no-local --depth 1 --no-single-branch . shallow",

@@ -36,7 +36,8 @@ pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) 
             cargo.env("DATABASE_URL", url.unwrap_or_default());
             // The same folder and flags as in `users.rs`, so that they share the builds of dependencies.
             cargo.env("CARGO_TARGET_DIR", workspace.target.join("users"));
-            cargo.env("CFLAGS", "-O0").env("SQLX_OFFLINE", "true");
+            cargo.env("CFLAGS", "-O0").env("CARGO_INCREMENTAL", "0");
+            cargo.env("SQLX_OFFLINE", "true");
             outcome_of(cargo.args(["test", "--workspace", "--locked"]))
         })?;
     }

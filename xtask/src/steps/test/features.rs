@@ -113,5 +113,9 @@ fn check_others(
             outcome_of(hack.args(EACH_FEATURE).arg(WITHOUT_DOCS))
         },
     )?;
+    // All other runs of the examples in the documentation have each feature.
+    report.step("plain `cargo test`", || {
+        outcome_of(workspace.cargo().args(["test", "--quiet"]))
+    })?;
     fault_points::step(workspace, report)
 }

@@ -1,12 +1,10 @@
 //! Checks that each invariant of `ARCHITECTURE.md` has tests that run, and has them on each database.
 
 use std::fs;
-use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
-use serde_json::Value;
 
-use crate::process;
+use super::nextest::Test;
 use crate::report::Outcome;
 use crate::workspace::Workspace;
 
@@ -42,7 +40,7 @@ pub(super) struct Invariant {
 
 impl Invariant {
     /// The names of its tests without a database.
-    pub(super) fn stems(&self) -> impl Iterator<Item = &str> {
+    fn stems(&self) -> impl Iterator<Item = &str> {
         (self.tests.iter()).map(|name| name.strip_suffix("_on_postgres").unwrap_or(name))
     }
 
@@ -53,13 +51,6 @@ impl Invariant {
     }
 }
 
-/// A test that nextest lists.
-pub(super) struct Test {
-    /// Its path in its program.
-    pub(super) name: String,
-    pub(super) is_selected: bool,
-}
-
 impl Test {
     /// Whether it has this name, with or without a database at the end.
     fn is(&self, name: &str) -> bool {
@@ -67,8 +58,9 @@ impl Test {
         (function.strip_prefix(name)).is_some_and(|end| end.is_empty() || end.starts_with("_on_"))
     }
 
+    /// MariaDB runs each test of MySQL, so only these count for both.
     fn is_on(&self, database: &str) -> bool {
-        self.name.contains(&format!("on_{database}"))
+        self.name.contains(&format!("on_{database}")) && !self.name.contains("mariadb")
     }
 }
 
@@ -98,28 +90,27 @@ fn parse(page: &str) -> Result<Vec<Invariant>> {
     Ok(invariants)
 }
 
-/// All tests, and whether `filter` selects them. `nextest` is the command `nextest list`.
-pub(super) fn list(mut nextest: Command, filter: &str) -> Result<Vec<Test>> {
-    nextest.args(["--run-ignored", "all", "--message-format", "json"]);
-    let list = process::capture(nextest.args(["--filterset", filter]))?;
-    let list: Value = serde_json::from_str(&list)?;
-    let programs = list.get("rust-suites").and_then(Value::as_object);
-    let tests = (programs.context("nextest lists no programs")?.values())
-        .filter_map(|program| program["testcases"].as_object())
-        .flatten()
-        .map(|(name, test)| Test {
-            name: name.clone(),
-            is_selected: (test.pointer("/filter-match/status"))
-                .is_some_and(|status| status == "matches"),
-        });
-    Ok(tests.collect())
+/// Fails if `cargo xtask test` runs no test of an invariant.
+pub(super) fn check_basic(invariants: &[Invariant], tests: &[Test]) -> Result<Outcome> {
+    for invariant in invariants {
+        ensure!(
+            invariant.tests.iter().any(|name| runs(tests, name)),
+            "no test of an invariant runs; the module of one must not need the feature `all-tests`: {}",
+            invariant.text
+        );
+    }
+    Ok(Outcome::Passed(format!("{} invariants", invariants.len())))
+}
+
+fn runs(tests: &[Test], name: &str) -> bool {
+    tests.iter().any(|test| test.is_selected && test.is(name))
 }
 
 /// Fails if a test of an invariant is not selected, or if no tier tests an invariant on one of the databases.
 pub(super) fn check(invariants: &[Invariant], tests: &[Test]) -> Result<Outcome> {
     for name in invariants.iter().flat_map(|invariant| &invariant.tests) {
         ensure!(
-            tests.iter().any(|test| test.is_selected && test.is(name)),
+            runs(tests, name),
             "the test `{name}` of an invariant does not run; check its name and its tier"
         );
     }
@@ -130,16 +121,12 @@ pub(super) fn check(invariants: &[Invariant], tests: &[Test]) -> Result<Outcome>
 }
 
 /// Fails if none of `tests` checks an invariant on this database.
-pub(super) fn check_database(
-    invariants: &[Invariant],
-    tests: &[Test],
-    database: &str,
-) -> Result<()> {
+fn check_database(invariants: &[Invariant], tests: &[Test], database: &str) -> Result<()> {
     let tests = Vec::from_iter(tests.iter().filter(|test| test.is_on(database)));
     for invariant in invariants.iter().filter(|one| !one.is_exempt_on(database)) {
         ensure!(
             (invariant.stems()).any(|stem| tests.iter().any(|test| test.is(stem))),
-            "an invariant has no test on {database}; add one, or add the invariant to `EXEMPT` in {}: {}",
+            "an invariant has no test on {database}; add or mark one as tests/WRITING.md says, or add the invariant to `EXEMPT` in {}: {}",
             file!(),
             invariant.text
         );
@@ -154,13 +141,17 @@ mod tests {
     const PAGE: &str = "\n## Invariants\n\n| invariant | kept by |\n|---|---|\n\
                         | `A` holds | `a.rs`: `one`, `two_on_postgres` |\n";
 
-    /// The error for these tests, of which those in a module `slow` are not selected.
-    fn error(page: &str, names: &str) -> Option<String> {
-        let tests = Vec::from_iter(names.split(' ').map(|name| Test {
+    /// Those in a module `slow` are not selected.
+    fn tests(names: &str) -> Vec<Test> {
+        Vec::from_iter(names.split(' ').map(|name| Test {
+            program: String::new(),
             name: name.to_owned(),
             is_selected: !name.contains("slow::"),
-        }));
-        let result = parse(page).and_then(|invariants| check(&invariants, &tests));
+        }))
+    }
+
+    fn error(page: &str, names: &str) -> Option<String> {
+        let result = parse(page).and_then(|invariants| check(&invariants, &tests(names)));
         result.err().map(|error| error.to_string())
     }
 
@@ -177,7 +168,17 @@ mod tests {
 
     #[test]
     fn each_invariant_needs_a_test_on_each_database() {
-        let error = error(PAGE, "on_sqlite::one two_on_postgres on_mysql::three").unwrap();
-        assert!(error.contains("no test on mysql") && error.ends_with("`A` holds"));
+        for other in ["on_mysql::three", "on_mysql::slow::mariadb::one"] {
+            let error = error(PAGE, &format!("on_sqlite::one two_on_postgres {other}")).unwrap();
+            assert!(error.contains("no test on mysql") && error.ends_with("`A` holds"));
+        }
+    }
+
+    #[test]
+    fn the_basic_tests_need_one_test_of_each_invariant() {
+        let invariants = parse(PAGE).unwrap();
+        assert!(check_basic(&invariants, &tests("a::on_postgres::one")).is_ok());
+        let error = check_basic(&invariants, &tests("slow::one three")).unwrap_err();
+        assert!(error.to_string().ends_with("`A` holds"));
     }
 }

@@ -104,7 +104,7 @@ const LISTED: [Listed; 5] = [
         list: "tests/interop/requirements.txt",
         install: install_python,
         variable: (PYTHON, "bin/python"),
-        tests: "test(/^interop::/)",
+        tests: "test(/^(slow::)?interop::/)",
         parts: &[Part::Core, Part::Brokers],
     },
     Listed {
@@ -112,7 +112,7 @@ const LISTED: [Listed; 5] = [
         list: "tests/debezium/requirements.txt",
         install: install_python,
         variable: (DEBEZIUM, ""),
-        tests: "test(/^debezium::/)",
+        tests: "test(/^slow::debezium::/)",
         parts: &[Part::Brokers],
     },
     Listed {
@@ -128,7 +128,7 @@ const LISTED: [Listed; 5] = [
         list: "tests/postgres/package-lock.json",
         install: install_postgres,
         variable: (POSTGRES_VERSIONS, "node_modules"),
-        tests: "binary(databases) and test(/^servers::/)",
+        tests: "binary(databases) and test(/^slow::servers::/)",
         parts: &[Part::Core],
     },
 ];
@@ -156,7 +156,10 @@ impl Needs {
             needs.require(find_compiler(report)?, "test(mistakes_are_compile_errors)");
         }
         if options.runs(Part::Core) {
-            needs.require(PGBOUNCER.find(policy, report)?, "test(/^pgbouncer::/)");
+            needs.require(
+                PGBOUNCER.find(policy, report)?,
+                "test(/^slow::pgbouncer::/)",
+            );
             if !pgbouncer_keeps_statements() {
                 println!("skipping the test of prepared statements, which needs PgBouncer 1.21");
                 needs.require(false, "test(in_transaction_mode_with_prepared_statements)");
@@ -168,7 +171,7 @@ impl Needs {
             needs.require(CHROMEDRIVER.find(policy, report)?, "test(chromium_)");
         }
         if options.runs(Part::Brokers) {
-            needs.require(JDK.find(policy, report)?, "test(/^debezium::/)");
+            needs.require(JDK.find(policy, report)?, "test(/^slow::debezium::/)");
         }
         for listed in LISTED
             .iter()
@@ -186,7 +189,10 @@ impl Needs {
     pub(super) fn add_servers(&mut self, running: &[Server]) {
         let find = |kind| running.iter().find(|server| server.kind() == kind);
         self.postgres_url = find(Kind::Postgres).map(|server| server.url().to_owned());
-        let on_mysql = format!("{} or binary(life) or binary(smoke)", super::mysql::TESTS);
+        let on_mysql = format!(
+            "{} or binary(life) or binary(smoke)",
+            super::parts::MYSQL_FAMILY
+        );
         self.require(find(Kind::MySql).is_some(), &on_mysql);
         for kind in Kind::BROKERS {
             let name = kind.name().to_lowercase();

@@ -1,27 +1,13 @@
-//! `cargo xtask test --quick`: plain `cargo test` of the packages that need no broker's client.
+//! `cargo xtask test --quick`: the tests of `cargo xtask test` that need no server. It uses plain `cargo test`, so it
+//! needs no tool either.
 
 use anyhow::{Result, ensure};
 
+use super::{basic, nextest};
 use crate::process;
 use crate::report::{Outcome, Report};
 use crate::tidy;
 use crate::workspace::Workspace;
-
-const PACKAGES: [&str; 2] = ["outbox-runtime", "outbox-tests"];
-/// The integration tests. The others need servers, or kill processes for minutes.
-const PROGRAMS: [&str; 9] = [
-    "app",
-    "app_startup",
-    "consumer",
-    "macros",
-    "relay",
-    "rolling_deployment",
-    "tracing",
-    "unit_of_work",
-    "workflows",
-];
-/// Parts of the names of slow tests.
-const SLOW: [&str; 2] = ["kills::", "retention::crowd::"];
 
 pub(super) fn steps(workspace: &Workspace, filter: &[String], report: &mut Report) -> Result<()> {
     if filter.is_empty() {
@@ -31,13 +17,9 @@ pub(super) fn steps(workspace: &Workspace, filter: &[String], report: &mut Repor
     let name = format!("tests, with {}={seed}", outbox_test_support::SEED);
     report.step(&name, || {
         let mut cargo = workspace.cargo();
-        cargo.args(["test", "--no-fail-fast", "--lib"]);
-        cargo.args(PACKAGES.iter().flat_map(|name| ["--package", name]));
-        cargo.args(PROGRAMS.iter().flat_map(|name| ["--test", name]));
-        cargo.args(["--", "--quiet", "--test-threads", &super::threads()]);
-        if filter.is_empty() {
-            cargo.args(SLOW.iter().flat_map(|name| ["--skip", name]));
-        }
+        cargo.args(["test", "--no-fail-fast", "--tests"]);
+        cargo.args(basic::PACKAGES).args(["--", "--quiet"]);
+        cargo.args(["--test-threads", &nextest::threads().to_string()]);
         cargo.args(filter);
         let mut counts = Counts::default();
         let status = process::run_lines(cargo, |line| {
@@ -47,7 +29,7 @@ pub(super) fn steps(workspace: &Workspace, filter: &[String], report: &mut Repor
         ensure!(status.success(), "{}", process::describe(status));
         ensure!(
             counts.passed > 0,
-            "no test without a server has such a name"
+            "no test without a server has such a name; `cargo xtask test --ci` searches more tests"
         );
         let Counts { passed, skipped } = counts;
         Ok(Outcome::Passed(format!(

@@ -60,9 +60,9 @@ pub(super) fn steps(workspace: &Workspace, report: &mut Report) -> Result<()> {
     report.step("the quick start's program, from git", || {
         user.run_quick_start(&format!("git = {:?}", user.url()), "")
     })?;
-    report.step("a copy of the shop", || user.build(&SHOP, "shop"))?;
+    report.step("a copy of the shop", || user.check(&SHOP, "shop"))?;
     report.step("the service of the page for assistants", || {
-        user.build(&FOR_ASSISTANTS, "service")
+        user.check(&FOR_ASSISTANTS, "service")
     })?;
     report.step(
         "the packages, and the quick start's program with them",
@@ -105,6 +105,7 @@ impl User<'_> {
             .current_dir(folder)
             .env("CARGO_TARGET_DIR", self.target());
         cargo
+            .env("CARGO_INCREMENTAL", "0")
             .env("CARGO_PROFILE_DEV_DEBUG", "false")
             .env("CFLAGS", "-O0");
         cargo
@@ -198,39 +199,40 @@ impl User<'_> {
         succeed(shell.current_dir(project))
     }
 
-    /// Creates a project as `cargo xtask new` does, and builds it with its tests.
-    fn build(&self, template: &Template, name: &str) -> Result<Outcome> {
+    /// Creates a project as `cargo xtask new` does, and checks it with its tests. The workspace builds and runs them.
+    fn check(&self, template: &Template, name: &str) -> Result<Outcome> {
         let project = self.folder(name);
         template.copy(&self.folder("repository"), &project)?;
-        succeed(self.cargo(&project).args(["build", "--all-targets"]))
+        succeed(self.cargo(&project).args(["check", "--all-targets"]))
     }
 
+    /// Cargo's own verification would build the runtime again for each package, so this checks them together.
     fn package(&self) -> Result<Outcome> {
-        forget_unpacked_packages()?;
         let mut cargo = self.cargo(&self.folder("repository"));
-        succeed(
-            cargo
-                .arg("package")
-                .args(PACKAGES.iter().flat_map(|name| ["--package", name])),
-        )?;
+        cargo.args(["package", "--no-verify"]);
+        succeed(cargo.args(PACKAGES.iter().flat_map(|name| ["--package", name])))?;
+        let folder = self.folder("packages");
+        fs::create_dir(&folder)?;
+        let unpacked = |name| folder.join(format!("{name}-{VERSION}"));
+        let mut patch = String::from("[patch.crates-io]\n");
         for name in PACKAGES {
-            let file = self
-                .target()
-                .join(format!("package/{name}-{VERSION}.crate"));
-            succeed(
-                Command::new("tar")
-                    .arg("-xf")
-                    .arg(file)
-                    .current_dir(self.home.path()),
-            )?;
-            let readme = self.folder(&format!("{name}-{VERSION}/README.md"));
+            let file = format!("package/{name}-{VERSION}.crate");
+            let mut tar = Command::new("tar");
+            tar.arg("-xf").arg(self.target().join(file));
+            succeed(tar.current_dir(&folder))?;
+            let readme = unpacked(name).join("README.md");
             ensure!(readme.is_file(), "{name} has no README");
+            patch += &format!("{name} = {{ path = {:?} }}\n", unpacked(name));
         }
-        let [macros, runtime, ..] = PACKAGES.map(|name| self.folder(&format!("{name}-{VERSION}")));
+        let runtime = unpacked("outbox-runtime");
         ensure!(
             runtime.join("ASSISTANTS.md").is_file(),
             "outbox-runtime has no ASSISTANTS.md"
         );
+        let workspace = "[workspace]\nresolver = \"3\"\nmembers = [\"outbox-*\"]\n";
+        fs::write(folder.join("Cargo.toml"), [workspace, &patch].concat())?;
+        succeed(self.cargo(&folder).args(["check", "--workspace"]))?;
+        let macros = unpacked("outbox-macros");
         let patch = format!("[patch.crates-io]\noutbox-macros = {{ path = {macros:?} }}\n");
         self.run_quick_start(&format!("path = {runtime:?}"), &patch)
     }
@@ -293,23 +295,4 @@ fn succeed(command: &mut Command) -> Result<Outcome> {
     let program = command.get_program().display();
     ensure!(status.success(), "{program} {}", process::describe(status));
     Ok(Outcome::Passed(String::new()))
-}
-
-/// Deletes Cargo's unpacked copies of our packages. `cargo package` reuses them if the version is the same, even with
-/// other code. They come from a local registry, whose folder starts with `-`.
-fn forget_unpacked_packages() -> Result<()> {
-    let default = || Some(std::env::home_dir()?.join(".cargo"));
-    let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
-    let home = home.or_else(default).unwrap_or_default();
-    let registries = fs::read_dir(home.join("registry/src"));
-    for registry in registries.into_iter().flatten().flatten() {
-        let is_local = registry.file_name().to_string_lossy().starts_with('-');
-        for name in PACKAGES {
-            let unpacked = registry.path().join(format!("{name}-{VERSION}"));
-            if is_local && unpacked.is_dir() {
-                fs::remove_dir_all(unpacked)?;
-            }
-        }
-    }
-    Ok(())
 }

@@ -1,0 +1,34 @@
+//! External calls happen once, whatever the provider, the process and the operator do.
+#![allow(
+    missing_docs,
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    clippy::indexing_slicing,
+    unreachable_pub
+)]
+#![cfg_attr(not(feature = "all-tests"), allow(unused))]
+
+#[cfg(feature = "all-tests")]
+mod deployments;
+#[cfg(feature = "all-tests")]
+mod direct;
+#[cfg(feature = "all-tests")]
+mod holds;
+mod kills;
+#[cfg(feature = "all-tests")]
+mod limits;
+mod long;
+mod operators;
+#[cfg(feature = "all-tests")]
+mod order;
+#[cfg(feature = "all-tests")]
+mod rates;
+#[cfg(feature = "all-tests")]
+mod restore;
+#[cfg(feature = "all-tests")]
+mod results;
+mod shop;
+#[cfg(feature = "all-tests")]
+mod statements;
+mod transfers;

@@ -18,8 +18,8 @@ mod positions;
 mod sagas;
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering::SeqCst};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use outbox_runtime::broker::DatabaseBroker;
@@ -134,6 +134,9 @@ struct Shop<DB: TestDatabase> {
     fixture: Fixture<DB>,
     /// The outbox that gets the events of the test.
     source: Outbox<DB>,
+    /// On SQLite, the outbox of the newest instance. Only the writers of one outbox queue for the write lock. Any other
+    /// writer polls for it, and can fail while handlers take it without a pause.
+    writer: Mutex<Option<Outbox<DB>>>,
     paces: Arc<Paces>,
     options: ConsumerOptions,
     /// The sequences of each consumer and account.
@@ -151,6 +154,7 @@ impl<DB: TestDatabase> Shop<DB> {
         };
         Self {
             source: fixture.outbox.clone(),
+            writer: Mutex::default(),
             fixture,
             paces: Arc::new(paces),
             options: separating_after(100),
@@ -167,6 +171,9 @@ impl<DB: TestDatabase> Shop<DB> {
         let pool = options.connect_lazy_with((*pool.connect_options()).clone());
         let (outbox, mut states) = (Outbox::new("test", pool), States::default());
         states.insert(Arc::clone(&self.paces));
+        if DB::NAME == "SQLite" && self.source.service() == outbox.service() {
+            *self.writer.lock().unwrap() = Some(outbox.clone());
+        }
         let broker = DatabaseBroker::new(&outbox).reading(&self.source);
         let consumer = Consumer::new(outbox, broker)
             .select_consumers(|name| consumers.contains(&name))
@@ -177,7 +184,9 @@ impl<DB: TestDatabase> Shop<DB> {
 
     /// Commits rows and then orders, which belong to the same accounts.
     async fn commit(&mut self, rows: i64, orders: i64) {
-        let mut uow = self.source.begin(MessageContext::new()).await.unwrap();
+        let writer = self.writer.lock().unwrap().clone();
+        let writer = writer.unwrap_or_else(|| self.source.clone());
+        let mut uow = writer.begin(MessageContext::new()).await.unwrap();
         for index in 0..rows + orders {
             self.events += 1;
             let (account, sequence) = (self.events % self.accounts, self.events);

@@ -122,6 +122,43 @@ impl<DB: TestDatabase> Fixture<DB> {
         .await;
     }
 
+    /// Sets the times in a column to a minute ago.
+    pub async fn expire(&self, table: &str, column: &str) {
+        let past = match DB::NAME {
+            "SQLite" => "unixepoch() * 1000 - 60000",
+            _ => "now() - interval '1 minute'",
+        };
+        let sql = format!("UPDATE {table} SET {column} = {past} WHERE {column} IS NOT NULL");
+        self.run_sql(&sql).await;
+    }
+
+    /// Records from now on whenever a message is suspected of a crash. [`suspects`](Self::suspects) has the number.
+    pub async fn record_suspects(&self) {
+        let trigger = match DB::NAME {
+            "SQLite" => {
+                "CREATE TRIGGER suspected AFTER UPDATE OF runs_alone ON inbox_attempt \
+                 BEGIN INSERT INTO suspects VALUES (1); END"
+            }
+            "MySQL" => {
+                "CREATE TRIGGER suspected AFTER UPDATE ON inbox_attempt FOR EACH ROW INSERT INTO suspects \
+                 SELECT 1 FROM DUAL WHERE NEW.runs_alone <> OLD.runs_alone"
+            }
+            _ => {
+                "CREATE FUNCTION suspect() RETURNS trigger LANGUAGE plpgsql AS \
+                 'BEGIN INSERT INTO suspects VALUES (1); RETURN NULL; END'; \
+                 CREATE TRIGGER suspected AFTER UPDATE OF runs_alone ON inbox_attempt FOR EACH ROW \
+                 EXECUTE FUNCTION suspect()"
+            }
+        };
+        self.run_sql("CREATE TABLE suspects (one integer)").await;
+        self.run_sql(trigger).await;
+    }
+
+    /// See [`record_suspects`](Self::record_suspects).
+    pub async fn suspects(&self) -> i64 {
+        self.number("SELECT count(*) FROM suspects").await
+    }
+
     /// Runs one or more statements.
     pub async fn run_sql(&self, sql: &str) {
         DB::run_sql(&self.pool, sql).await;

@@ -4,8 +4,8 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use time::OffsetDateTime;
 
+use super::audience::Audience;
 use super::error::BrokerError;
-use super::group::Audience;
 use super::stream_offset::StreamOffset;
 use crate::deprecated::Attempt;
 use crate::domain::Message;

@@ -6,8 +6,6 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fmt;
-use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
 
 use async_trait::async_trait;
 use time::OffsetDateTime;
@@ -49,71 +47,6 @@ impl<'a> GroupStorage<'a> {
             Self::Database(broker) => Some(broker.locations()),
             Self::Unknown | Self::Broker(_) => None,
         }
-    }
-}
-
-/// Which consumers of a group get a delivery from an outbox.
-#[derive(Debug)]
-pub struct Audience {
-    pub(crate) members: Members,
-    /// Set when the consumers of the partition are regrouped. The next subscription delivers the unfinished events again.
-    pub(crate) is_withdrawn: Arc<AtomicBool>,
-}
-
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) enum Members {
-    /// Only this one, which reads the history.
-    History(String),
-    /// Only this one, which has a backlog.
-    Behind {
-        consumer: String,
-        /// Whether it is a saga, whose timeouts can't see its position in another service's outbox.
-        delays_timeouts: bool,
-    },
-    /// All that don't read the delivery's partition on their own.
-    Group {
-        /// For each consumer that had not caught up everywhere when the subscription began, whether it had here. Also
-        /// `false` for one that is behind, or has started after this event.
-        has_joined: BTreeMap<String, bool>,
-    },
-}
-
-impl Audience {
-    /// `reads_history`: the consumer has not caught up everywhere. It can be newer than the subscription.
-    pub(crate) fn includes(&self, consumer: &str, reads_history: bool) -> bool {
-        match &self.members {
-            Members::History(only) | Members::Behind { consumer: only, .. } => only == consumer,
-            Members::Group { has_joined } => {
-                has_joined.get(consumer).copied().unwrap_or(!reads_history)
-            }
-        }
-    }
-
-    pub(crate) const fn is_history(&self) -> bool {
-        matches!(self.members, Members::History(_))
-    }
-
-    /// The consumer, if it is one with a backlog.
-    pub(crate) fn behind(&self) -> Option<&str> {
-        match &self.members {
-            Members::Behind { consumer, .. } => Some(consumer),
-            _ => None,
-        }
-    }
-
-    /// Whether the timeouts of sagas must wait for its deliveries.
-    pub(crate) const fn delays_timeouts(&self) -> bool {
-        match self.members {
-            Members::History(_) => false,
-            Members::Behind {
-                delays_timeouts, ..
-            } => delays_timeouts,
-            Members::Group { .. } => true,
-        }
-    }
-
-    pub(crate) fn is_withdrawn(&self) -> bool {
-        self.is_withdrawn.load(Ordering::SeqCst)
     }
 }
 

@@ -24,6 +24,7 @@ mod ack_handle;
     allow(dead_code, unused_imports, reason = "each adapter uses a part of it")
 )]
 mod adapter;
+pub(crate) mod audience;
 mod check;
 #[cfg(feature = "cloud-events")]
 pub mod cloud_events;

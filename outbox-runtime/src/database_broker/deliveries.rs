@@ -1,4 +1,9 @@
-//! The subscription of one partition. It has a feed for each outbox, and one more for each consumer that reads on its own.
+//! The subscription of one partition.
+//!
+//! The inbox expects one stream of deliveries, but the events come from several readers: in each outbox, there is one for the
+//! front, one for each cohort that has a backlog, and one for each consumer that reads the history. This file opens a feed
+//! from each of them, and merges the feeds. If one of them ends, the whole subscription ends, and the next one starts at the
+//! stored positions.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -10,14 +15,15 @@ use futures_util::stream::FuturesUnordered;
 use futures_util::{FutureExt, StreamExt};
 use tokio::sync::Notify;
 use tokio::time::sleep;
+use tokio_util::task::TaskTracker;
 use tokio_util::task::task_tracker::TaskTrackerToken;
 
+use super::DatabaseBroker;
 use super::feed::{Feed, OpenFeed, Phase, Role, Wanted};
 use super::reader::Reader;
 use super::return_gate::{CLOSED, ReturnGate};
-use super::separation::Separation;
 use super::source::Source;
-use crate::broker::group::{Audience, Members};
+use crate::broker::audience::{Audience, Members, SubscribingInbox};
 use crate::broker::{BrokerError, Deliveries, Delivery, Gap, Subscription};
 use crate::error::error_text;
 use crate::lock::lock;
@@ -32,22 +38,11 @@ const END_DELAY: Duration = Duration::from_millis(20);
 
 const SUBSCRIBING: &str = "subscribing";
 
-/// The event types of each consumer that has not caught up with the history.
-pub(crate) type Histories = BTreeMap<String, BTreeSet<String>>;
-
-pub(crate) struct Request {
-    pub(crate) subscription: Subscription,
-    /// Identifies the database of the group.
-    pub(crate) inbox: Option<i64>,
-    pub(crate) histories: Histories,
-    pub(crate) separation: Option<Arc<Separation>>,
-}
-
 pub(super) struct PartitionDeliveries {
     opener: Arc<Opener>,
-    /// Those of the group and of the consumers that are behind take turns, and so do those of the histories.
-    live: Vec<Stream>,
-    histories: Vec<Stream>,
+    /// The fronts, the cohorts and the histories. Each kind waits until those before it have no event, and the streams of
+    /// one kind take turns.
+    streams: [Vec<Stream>; 3],
     /// The outboxes of other services must not stop the others, so they are retried here.
     opening: FuturesUnordered<BoxFuture<'static, Opened>>,
     /// Why they can't be read, by their services.
@@ -58,7 +53,7 @@ struct Stream {
     feed: OpenFeed,
     audience: Arc<Audience>,
     service: String,
-    /// See [`Separation::room`].
+    /// Counts it among the feeds of cohorts.
     _share: Option<TaskTrackerToken>,
 }
 
@@ -66,7 +61,9 @@ struct Stream {
 type Opened = (Arc<Source>, Result<Vec<Stream>, String>);
 
 struct Opener {
-    request: Request,
+    subscription: Subscription,
+    inbox: Option<Arc<SubscribingInbox>>,
+    cohort_feeds: TaskTracker,
     partition: i16,
     prefetch: usize,
     ready: Arc<Notify>,
@@ -75,36 +72,33 @@ struct Opener {
 
 impl PartitionDeliveries {
     pub(super) async fn open(
-        sources: &[Arc<Source>],
-        gate: &Arc<ReturnGate>,
-        request: Request,
-        prefetch: usize,
+        broker: &DatabaseBroker,
+        subscription: Subscription,
+        inbox: Option<Arc<SubscribingInbox>>,
     ) -> Result<Self, BrokerError> {
         let invalid = |reason: &str| BrokerError::new(SUBSCRIBING, reason);
-        let partition = request
-            .subscription
-            .partition
-            .filter(|one| *one < PARTITIONS);
+        let partition = subscription.partition.filter(|one| *one < PARTITIONS);
         let partition =
             partition.ok_or_else(|| invalid("the subscription needs a partition from 0 to 15"))?;
-        let (own, others) = sources.split_first().ok_or_else(|| {
+        let (own, others) = broker.sources.split_first().ok_or_else(|| {
             invalid("the broker has no outbox; give it to an `App`, or use `DatabaseBroker::new`")
         })?;
         let mut deliveries = Self {
             opener: Arc::new(Opener {
-                request,
+                subscription,
+                inbox,
+                cohort_feeds: broker.cohort_feeds.clone(),
                 partition: partition.cast_signed(),
-                prefetch,
+                prefetch: broker.prefetch,
                 ready: Arc::default(),
-                gate: Arc::clone(gate),
+                gate: Arc::clone(&broker.gate),
             }),
-            live: Vec::new(),
-            histories: Vec::new(),
+            streams: Default::default(),
             opening: FuturesUnordered::new(),
             refusals: BTreeMap::new(),
         };
         match deliveries.opener.open(own).await {
-            Err(reason) if gate.has_opened() => return Err(invalid(&reason)),
+            Err(reason) if broker.gate.has_opened() => return Err(invalid(&reason)),
             // While the gate is closed, the app must become ready, so that its requests can commit.
             streams => deliveries.add((Arc::clone(own), streams)),
         }
@@ -126,11 +120,16 @@ impl PartitionDeliveries {
     fn add(&mut self, (source, streams): Opened) {
         let service = source.service.name();
         match streams {
-            Ok(mut streams) => {
+            Ok(streams) => {
                 self.refusals.remove(service);
-                self.histories
-                    .extend(streams.extract_if(.., |one| one.audience.is_history()));
-                self.live.append(&mut streams);
+                let [fronts, cohorts, histories] = &mut self.streams;
+                for stream in streams {
+                    match stream.audience.members {
+                        Members::Group { .. } => fronts.push(stream),
+                        Members::Behind { .. } => cohorts.push(stream),
+                        Members::History(_) => histories.push(stream),
+                    }
+                }
             }
             Err(reason) => {
                 self.refusals.insert(service.to_owned(), reason);
@@ -140,7 +139,7 @@ impl PartitionDeliveries {
     }
 
     fn streams(&self) -> impl Iterator<Item = &Stream> {
-        self.live.iter().chain(&self.histories)
+        self.streams.iter().flatten()
     }
 }
 
@@ -160,7 +159,7 @@ impl Deliveries for PartitionDeliveries {
                 sleep(END_DELAY).await;
                 return Ok(None);
             }
-            if let Some(delivery) = pop(&mut self.live).or_else(|| pop(&mut self.histories)) {
+            if let Some(delivery) = self.streams.iter_mut().find_map(|kind| pop(kind)) {
                 return Ok(Some(delivery));
             }
             tokio::select! {
@@ -205,15 +204,15 @@ fn pop(streams: &mut [Stream]) -> Option<Delivery> {
 impl Opener {
     /// Claims the partition for the group first, because only an instance that has it can end a history.
     async fn open(&self, source: &Arc<Source>) -> Result<Vec<Stream>, String> {
-        let is_open = self.gate.try_open(&self.request.subscription.group).await;
+        let is_open = self.gate.try_open(&self.subscription.group).await;
         if !is_open.map_err(|error| error_text::of_error(&error))? {
             return Err(CLOSED.to_owned());
         }
-        let stream = |feed, members, is_withdrawn| Stream {
+        let stream = |feed, members| Stream {
             feed,
             audience: Arc::new(Audience {
                 members,
-                is_withdrawn,
+                skipping: BTreeSet::new(),
             }),
             service: source.service.name().to_owned(),
             _share: None,
@@ -222,14 +221,13 @@ impl Opener {
             group: name,
             event_types: all_types,
             ..
-        } = &self.request.subscription;
+        } = &self.subscription;
         let group = self.feed(source, "", all_types, Role::Group).await?;
         lock(&source.fronts).insert((name.clone(), self.partition), Arc::downgrade(&group.0));
-        let is_withdrawn = Arc::clone(&group.0.is_withdrawn);
-        // A regrouping ends the group's feed, so this list stays true while that is open.
-        let behind = Vec::from_iter(group.0.state().ahead.behind.keys().cloned());
+        // A change of the cohorts withdraws the subscription, so this list stays true while that is open.
+        let cohorts = group.0.state().ahead.cohorts();
         let (mut streams, mut has_joined) = (Vec::new(), BTreeMap::new());
-        for (consumer, event_types) in &self.request.histories {
+        for (consumer, event_types) in self.inbox.iter().flat_map(|inbox| &inbox.histories) {
             let feed = self
                 .feed(
                     source,
@@ -241,29 +239,25 @@ impl Opener {
             let is_over = feed.0.state().phase == Phase::Joined;
             has_joined.insert(consumer.clone(), is_over);
             if !is_over {
-                streams.push(stream(
-                    feed,
-                    Members::History(consumer.clone()),
-                    Arc::default(),
-                ));
+                streams.push(stream(feed, Members::History(consumer.clone())));
             }
         }
-        for consumer in behind {
-            let role = Role::Behind(Arc::clone(&group.0), consumer.clone());
+        for consumers in cohorts.into_iter().map(Arc::new) {
+            let role = Role::Behind(Arc::clone(&group.0), Arc::clone(&consumers));
             let feed = self.feed(source, "", all_types, role).await?;
-            has_joined.insert(consumer.clone(), false);
-            let separation = self.request.separation.as_deref();
-            let is_saga = separation.is_some_and(|all| all.consumers.is_saga(&consumer));
+            has_joined.extend(consumers.iter().map(|one| (one.clone(), false)));
+            let known = self.inbox.as_ref().map(|inbox| &inbox.consumers);
+            let has_saga = known.is_some_and(|all| consumers.iter().any(|one| all.is_saga(one)));
             let members = Members::Behind {
-                consumer,
-                delays_timeouts: is_saga && source.is_foreign(),
+                consumers,
+                delays_timeouts: has_saga && source.is_foreign(),
             };
             streams.push(Stream {
-                _share: separation.map(|all| all.feeds.token()),
-                ..stream(feed, members, Arc::clone(&is_withdrawn))
+                _share: Some(self.cohort_feeds.token()),
+                ..stream(feed, members)
             });
         }
-        streams.push(stream(group, Members::Group { has_joined }, is_withdrawn));
+        streams.push(stream(group, Members::Group { has_joined }));
         Ok(streams)
     }
 
@@ -278,17 +272,17 @@ impl Opener {
         let (prefetch, behind) = match &role {
             Role::Group => (self.prefetch, None),
             Role::History(_) => (HISTORY_PREFETCH, None),
-            Role::Behind(_, consumer) => (self.prefetch, Some(consumer.clone())),
+            Role::Behind(_, cohort) => (self.prefetch, Some(Arc::clone(cohort))),
         };
         let wanted = Wanted {
             partition: self.partition,
             event_types: event_types.clone(),
-            inbox: self.request.inbox,
+            inbox: self.inbox.clone(),
             prefetch,
             role,
-            separation: self.request.separation.clone(),
+            cohort_feeds: self.cohort_feeds.clone(),
         };
-        let name = ReaderName::new(&self.request.subscription.group, history);
+        let name = ReaderName::new(&self.subscription.group, history);
         let feed = OpenFeed(Reader::attach(source, &(name, behind), |reader| {
             Feed::new(wanted, Arc::clone(&self.ready), reader)
         }));

@@ -4,13 +4,13 @@
 //! inbox later skips those from before its first start. Only these ids are compared by time, so a clock that is wrong
 //! can't make it skip a later event.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use time::OffsetDateTime;
 use tracing::{info, warn};
 
-use crate::broker::group::{Audience, Members};
+use crate::broker::audience::Audience;
 use crate::domain::Metadata;
 use crate::service::Service;
 use crate::store::{ConsumerList, Error};
@@ -87,21 +87,15 @@ impl EarlierEvents {
 
     /// The consumers of the group that get an event, if they can be fewer than `all`.
     pub(super) fn audience(&self, id: i64, event: &Metadata, all: &Audience) -> Option<Audience> {
-        let Members::Group { has_joined } = &all.members else {
-            return None;
-        };
-        let mut later = self.skipped_by(id, event).peekable();
-        later.peek()?;
-        let mut has_joined = has_joined.clone();
-        has_joined.extend(later.map(|consumer| (consumer.clone(), false)));
-        Some(Audience {
-            members: Members::Group { has_joined },
-            is_withdrawn: Arc::clone(&all.is_withdrawn),
+        let skipping = BTreeSet::from_iter(self.skipped_by(id, event).cloned());
+        (!skipping.is_empty()).then(|| Audience {
+            members: all.members.clone(),
+            skipping,
         })
     }
 
     /// The consumers that have started after an event.
-    pub(super) fn skipped_by(&self, id: i64, event: &Metadata) -> impl Iterator<Item = &String> {
+    fn skipped_by(&self, id: i64, event: &Metadata) -> impl Iterator<Item = &String> {
         let is_earlier = id <= self.last_id && event.republished_for().is_none();
         let starts = self.starts.get(&event.event_type).filter(|_| is_earlier);
         let later = starts

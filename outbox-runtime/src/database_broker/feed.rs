@@ -1,23 +1,27 @@
 //! Passes the events of one partition from a reader to a subscription, and the acknowledgements back. It has no I/O.
+//!
+//! The inbox subscribes to each of its 16 partitions, but a query for each would read the outbox 16 times. So one reader
+//! serves all of them, and puts each row into the queue of its partition. A feed is that queue, with the state that the
+//! reader's task and the subscription's task share.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
-use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use async_trait::async_trait;
 use sha2::{Digest, Sha256};
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
+use tokio_util::task::TaskTracker;
 
 use super::earlier_events::EarlierEvents;
-use super::separation::Separation;
-use crate::broker::group::Audience;
+use super::separation::room_of_feed;
+use crate::broker::audience::{Audience, SubscribingInbox};
 use crate::broker::{Acknowledge, BrokerError, Delivery, POSITION_HEADER, StreamOffset};
 use crate::domain::{Message, MessageId, Metadata, Shard};
 use crate::lock::lock;
 use crate::log_reader::Memory;
 use crate::service::Service;
-use crate::store::{Ahead, LogContent, LogRow, PartitionRow, Unreadable};
+use crate::store::{Ahead, Cohort, LogContent, LogRow, PartitionRow, Unreadable};
 
 pub(super) struct Feed {
     pub(super) wanted: Wanted,
@@ -27,8 +31,6 @@ pub(super) struct Feed {
     claimed: CancellationToken,
     /// Wakes the reader.
     reader: Arc<Notify>,
-    /// For the group: see [`Audience::is_withdrawn`].
-    pub(super) is_withdrawn: Arc<AtomicBool>,
     state: Mutex<State>,
 }
 
@@ -36,21 +38,21 @@ pub(super) struct Feed {
 pub(super) struct Wanted {
     pub(super) partition: i16,
     pub(super) event_types: BTreeSet<String>,
-    /// Identifies the database of the group.
-    pub(super) inbox: Option<i64>,
+    /// Without it, the consumers are unknown, and their own positions are ignored.
+    pub(super) inbox: Option<Arc<SubscribingInbox>>,
     /// Maximum number of unacknowledged messages.
     pub(super) prefetch: usize,
     pub(super) role: Role,
-    /// `None` for a subscription without an inbox. Its consumers are unknown, so it ignores their positions.
-    pub(super) separation: Option<Arc<Separation>>,
+    /// Has a token for each open feed of a cohort.
+    pub(super) cohort_feeds: TaskTracker,
 }
 
 /// For whom a feed is. The others have the feed of their group, with which they must catch up.
 pub(super) enum Role {
     Group,
     History(Arc<Feed>),
-    /// A consumer with a backlog. The group's reader stores its position.
-    Behind(Arc<Feed>, String),
+    /// Consumers with a backlog. The group's reader stores their position.
+    Behind(Arc<Feed>, Arc<Cohort>),
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -82,11 +84,12 @@ pub(super) struct State {
     /// The events that the reader has not yet taken as finished.
     pub(super) acknowledged: Vec<(Shard, i64)>,
     queue: VecDeque<Event>,
-    unacknowledged: usize,
+    /// The event types of the delivered events, by their ids.
+    unacknowledged: BTreeMap<i64, String>,
     /// The size of the queued and the unacknowledged events.
     bytes: usize,
     unacknowledged_bytes: usize,
-    /// For a consumer that is behind: the number of unacknowledged events of each ordering key.
+    /// For a cohort: the number of unacknowledged events of each ordering key.
     lanes: HashMap<(String, String), usize>,
 }
 
@@ -100,9 +103,21 @@ struct Event {
 impl State {
     pub(super) fn held(&self) -> Memory {
         Memory {
-            messages: self.queue.len() + self.unacknowledged,
+            messages: self.queue.len() + self.unacknowledged.len(),
             bytes: self.bytes,
         }
+    }
+
+    /// Whether events wait for an open subscription.
+    pub(super) fn has_events(&self) -> bool {
+        self.held().messages > 0 && !self.is_closed
+    }
+
+    /// The types of the unfinished events, the oldest first.
+    pub(super) fn waiting_types(&self) -> impl Iterator<Item = &String> {
+        let queued = self.queue.iter();
+        let queued = queued.map(|event| &event.message.metadata.event_type);
+        self.unacknowledged.values().chain(queued)
     }
 }
 
@@ -113,7 +128,6 @@ impl Feed {
             ready,
             claimed: CancellationToken::new(),
             reader,
-            is_withdrawn: Arc::default(),
             state: Mutex::default(),
         }
     }
@@ -143,8 +157,7 @@ impl Feed {
         let is_behind = matches!(self.wanted.role, Role::Behind(..));
         let (message, decode_error) = match row.content {
             LogContent::Message(message)
-                if wants(&message.metadata.event_type)
-                    && self.is_for_it(row.id, &message.metadata) =>
+                if wants(&message.metadata.event_type) && self.is_for_it(&message.metadata) =>
             {
                 (message, None)
             }
@@ -179,31 +192,24 @@ impl Feed {
     }
 
     /// Whether an event has a consumer here. A consumer can be newer than the subscription, so the list is asked each time.
-    fn is_for_it(&self, id: i64, event: &Metadata) -> bool {
-        let (Some(separation), state) = (&self.wanted.separation, self.state()) else {
+    fn is_for_it(&self, event: &Metadata) -> bool {
+        let (Some(inbox), state) = (&self.wanted.inbox, self.state()) else {
             return true;
         };
-        let any = |condition: &dyn Fn(&str) -> bool| {
-            separation.consumers.any_of(&event.event_type, condition)
-        };
+        let any =
+            |condition: &dyn Fn(&str) -> bool| inbox.consumers.any_of(&event.event_type, condition);
         match &self.wanted.role {
             Role::Group if state.ahead.is_apart() => {
                 any(&|one| !state.ahead.behind.contains_key(one))
             }
-            Role::Behind(_, consumer) => {
-                let mut skipping = state
-                    .earlier
-                    .iter()
-                    .flat_map(|all| all.skipped_by(id, event));
-                any(&|one| one == consumer) && !skipping.any(|one| one == consumer)
-            }
+            Role::Behind(_, cohort) => any(&|one| cohort.contains(one)),
             _ => true,
         }
     }
 
-    /// For a consumer that is behind: takes over what the claim of its group has found.
+    /// For a cohort: takes over what the claim of its group has found.
     pub(super) fn row_behind(&self) -> Option<PartitionRow> {
-        let Role::Behind(group, consumer) = &self.wanted.role else {
+        let Role::Behind(group, cohort) = &self.wanted.role else {
             return None;
         };
         let (ahead, earlier) = {
@@ -211,7 +217,7 @@ impl Feed {
             (group.ahead.clone(), group.earlier.clone())
         };
         self.state().earlier = earlier;
-        let position = ahead.position_of(consumer);
+        let position = cohort.iter().map(|one| ahead.position_of(one)).min()?;
         let mut own = Ahead::together(ahead.epoch, position);
         own.raise_anchor(ahead.anchor());
         Some(PartitionRow {
@@ -226,10 +232,7 @@ impl Feed {
     /// The position up to which the timeouts of sagas have no event to wait for, if consumers are apart. Timeouts read
     /// the position of their saga only in the own outbox.
     pub(super) fn position_for_timeouts(&self, is_foreign: bool) -> Option<i64> {
-        let (consumers, ahead) = (
-            &self.wanted.separation.as_ref()?.consumers,
-            &self.state().ahead,
-        );
+        let (consumers, ahead) = (&self.wanted.inbox.as_ref()?.consumers, &self.state().ahead);
         let sagas = ahead
             .behind
             .iter()
@@ -240,16 +243,19 @@ impl Feed {
     /// Takes the next event, unless too many are unacknowledged.
     pub(super) fn pop(self: &Arc<Self>, audience: &Arc<Audience>) -> Option<Delivery> {
         let mut state = self.state();
-        if state.phase != Phase::Open || state.unacknowledged >= self.wanted.prefetch {
+        if state.phase != Phase::Open || state.unacknowledged.len() >= self.wanted.prefetch {
             return None;
         }
-        // The subscription would wait for room with the event in hand, and delay those of the other consumers.
+        // A cohort delivers only what fits into its part of the inbox's prefetch. Otherwise, the subscription would wait for
+        // room with this event in hand, and the events of the front would wait behind it.
         let mut lane = None;
-        if let (Role::Behind(..), Some(separation)) = (&self.wanted.role, &self.wanted.separation) {
-            let (key, room) = (
-                state.queue.front()?.message.metadata.ordering_key(),
-                separation.room(),
-            );
+        if let (Role::Behind(..), Some(inbox)) = (&self.wanted.role, &self.wanted.inbox) {
+            let key = state.queue.front()?.message.metadata.ordering_key();
+            let prefetch = Memory {
+                messages: inbox.prefetch,
+                bytes: inbox.prefetch_bytes,
+            };
+            let room = room_of_feed(prefetch, self.wanted.cohort_feeds.len());
             let has_lane = state.lanes.len() < room.messages || state.lanes.contains_key(&key);
             if !has_lane || state.unacknowledged_bytes >= room.bytes {
                 return None;
@@ -258,7 +264,8 @@ impl Feed {
         }
         let event = state.queue.pop_front()?;
         let bytes = event.message.bytes();
-        state.unacknowledged += 1;
+        let event_type = event.message.metadata.event_type.clone();
+        state.unacknowledged.insert(event.id, event_type);
         state.unacknowledged_bytes += bytes;
         let earlier = state.earlier.as_ref();
         let fewer =
@@ -309,7 +316,7 @@ impl Acknowledge for Answer {
         if state.acknowledged.is_empty() {
             feed.reader.notify_one();
         }
-        if state.unacknowledged >= feed.wanted.prefetch || self.lane.is_some() {
+        if state.unacknowledged.len() >= feed.wanted.prefetch || self.lane.is_some() {
             feed.ready.notify_one();
         }
         if let Some(key) = &self.lane
@@ -322,7 +329,7 @@ impl Acknowledge for Answer {
         }
         state.unacknowledged_bytes -= self.bytes;
         state.acknowledged.extend(row);
-        state.unacknowledged -= 1;
+        row.and_then(|(_, id)| state.unacknowledged.remove(&id));
         state.bytes -= self.bytes;
         Ok(())
     }

@@ -7,7 +7,7 @@
 //! | `return_gate.rs` | whether a service that has moved to another broker may read |
 //! | `reader.rs` | the task that reads an outbox for a group, with `log_reader/` |
 //! | `partition.rs`, `positions.rs` | the progress of its partitions, and the statement that stores it |
-//! | `separation.rs` | which consumers read on their own, because they have a backlog |
+//! | `separation.rs` | which consumers get another reader, because they have a backlog |
 //! | `feed.rs` | passes the events of a partition from a reader to a subscription, and the acknowledgements back |
 //! | `deliveries.rs` | a subscription: the feeds of one partition in all outboxes |
 //! | `limits.rs` | the time limits that these files share |
@@ -35,12 +35,9 @@ use async_trait::async_trait;
 use tokio_util::task::TaskTracker;
 
 use self::deliveries::PartitionDeliveries;
-pub(crate) use self::deliveries::{Histories, Request};
 use self::return_gate::ReturnGate;
-pub(crate) use self::separation::{
-    BusyTimes, Congestion, Consumers, Separation, WINDOWS_APART, leaving,
-};
 pub(crate) use self::source::Source;
+use crate::broker::audience::SubscribingInbox;
 use crate::broker::group::GroupStorage;
 use crate::broker::{BrokerError, Deliveries, PublishError, Publisher, Subscriber, Subscription};
 use crate::domain::Message;
@@ -80,6 +77,8 @@ pub struct DatabaseBroker {
     /// Maximum number of unacknowledged messages of a partition.
     prefetch: usize,
     readers: TaskTracker,
+    /// Has a token for each open feed of a cohort. They divide a part of the inbox's prefetch among themselves.
+    cohort_feeds: TaskTracker,
     gate: Arc<ReturnGate>,
 }
 
@@ -145,6 +144,7 @@ impl DatabaseBroker {
             named,
             prefetch,
             readers: TaskTracker::new(),
+            cohort_feeds: TaskTracker::new(),
             gate: Arc::default(),
         }
     }
@@ -201,9 +201,13 @@ impl DatabaseBroker {
         Ok(())
     }
 
-    /// Subscribes to one partition.
-    pub(crate) async fn open(&self, request: Request) -> Result<Box<dyn Deliveries>, BrokerError> {
-        let opened = PartitionDeliveries::open(&self.sources, &self.gate, request, self.prefetch);
+    /// Subscribes to one partition. Without an inbox, the consumers are unknown, so they all read together.
+    pub(crate) async fn open(
+        &self,
+        subscription: Subscription,
+        inbox: Option<SubscribingInbox>,
+    ) -> Result<Box<dyn Deliveries>, BrokerError> {
+        let opened = PartitionDeliveries::open(self, subscription, inbox.map(Arc::new));
         Ok(Box::new(opened.await?))
     }
 
@@ -252,13 +256,7 @@ impl Subscriber for DatabaseBroker {
         &self,
         subscription: Subscription,
     ) -> Result<Box<dyn Deliveries>, BrokerError> {
-        let request = Request {
-            subscription,
-            inbox: None,
-            histories: Histories::new(),
-            separation: None,
-        };
-        self.open(request).await
+        self.open(subscription, None).await
     }
 
     async fn unread(&self, subscription: &Subscription) -> Result<Option<u64>, BrokerError> {

@@ -1,14 +1,15 @@
 //! The progress of a reader in one partition. It has no I/O.
+//!
+//! Handlers finish their events in any order, and an event with a lower id can still commit. So the id of the last
+//! acknowledged event is no safe position. The position ends before the first event that is unacknowledged or missing.
 
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use tokio::time::Instant;
 
 use super::feed::{Feed, Phase, Role};
 use super::limits::ACTIVE_FOR;
-use super::separation::{BusyTimes, leaving};
 use crate::log_reader::{Cursor, Cursors, Memory, Shards};
 use crate::store::{PartitionRow, Progress, shards_of};
 
@@ -25,15 +26,9 @@ pub(super) struct Partition {
     /// Its cursor, while it has too many events in memory.
     suspended: Option<Cursor>,
     /// The position that a consumer must reach to join its group, and since when.
-    target: Option<(i64, Instant)>,
+    pub(super) target: Option<(i64, Instant)>,
     /// When it was opened. `None` if its consumers must stay together.
-    separable_since: Option<Instant>,
-}
-
-/// The consumers that have left the front of a partition, or have returned.
-pub(super) enum Regrouped {
-    Left(Vec<String>),
-    Returned(Vec<String>),
+    pub(super) separable_since: Option<Instant>,
 }
 
 /// The sum of all positions.
@@ -64,14 +59,13 @@ impl Partition {
             ahead: row.ahead.is_apart().then(|| row.ahead.clone()),
             active_for: ACTIVE_FOR,
         };
-        let is_group = matches!(feed.wanted.role, Role::Group);
         Self {
             feed,
             stored_total: total(&progress),
             progress,
             suspended: None,
             target: None,
-            separable_since: (is_group && row.can_separate).then(Instant::now),
+            separable_since: row.can_separate.then(Instant::now),
         }
     }
 
@@ -102,10 +96,10 @@ impl Partition {
             ahead.clone_from(&state.ahead);
         }
         drop(state);
-        if let Role::Behind(group, consumer) = &self.feed.wanted.role {
+        if let Role::Behind(group, cohort) = &self.feed.wanted.role {
             let ahead = &mut group.state().ahead;
             ahead.raise_anchor(cursors.anchor());
-            if let Some(own) = ahead.behind.get_mut(consumer) {
+            for (_, own) in ahead.behind.iter_mut().filter(|one| cohort.contains(one.0)) {
                 *own = position;
             }
         }
@@ -151,46 +145,10 @@ impl Partition {
         let target = recent(&mut self.target, group.position);
         (self.progress.position >= target && !group.ahead.is_apart()).then_some(group.epoch)
     }
-
-    /// Separates consumers from the front, or returns them to it. `busy` is set if the reader has a backlog. After a
-    /// change, the caller must leave the partition. That stores the positions, from which the next subscription reads.
-    pub(super) fn regroup(&mut self, busy: Option<&BusyTimes>) -> Option<Regrouped> {
-        let (since, separation) = (self.separable_since?, self.feed.wanted.separation.as_ref()?);
-        let mut state = self.feed.state();
-        let busy = busy.filter(|_| state.held().messages > 0 && !state.is_closed);
-        let ahead = &mut state.ahead;
-        let left = Vec::from_iter(
-            busy.iter()
-                .flat_map(|busy| leaving(busy, &ahead.behind))
-                .cloned(),
-        );
-        let regrouped = if !left.is_empty() {
-            let front = ahead.front;
-            ahead
-                .behind
-                .extend(left.iter().map(|one| (one.clone(), front)));
-            Regrouped::Left(left)
-        } else if ahead.is_apart() && since.elapsed() >= separation.stay() {
-            // Both must be at the end of the outbox. Otherwise, one that a long job holds back would take the other back.
-            let end = ahead.positions().fold(ahead.anchor().up_to, i64::max);
-            let (target, front) = (recent(&mut self.target, end), ahead.front);
-            let back = ahead
-                .behind
-                .extract_if(.., |_, own| front.min(*own) >= target);
-            let (back, positions): (Vec<_>, Vec<_>) = back.unzip();
-            ahead.front = front.min(positions.into_iter().min()?);
-            Regrouped::Returned(back)
-        } else {
-            return None;
-        };
-        (self.progress.position, self.progress.ahead) = (ahead.lowest(), Some(ahead.clone()));
-        self.feed.is_withdrawn.store(true, Ordering::SeqCst);
-        Some(regrouped)
-    }
 }
 
 /// Returns a position that was current at most [`MAX_OVERLAP`] ago.
-fn recent(target: &mut Option<(i64, Instant)>, current: i64) -> i64 {
+pub(super) fn recent(target: &mut Option<(i64, Instant)>, current: i64) -> i64 {
     target.take_if(|(_, at)| at.elapsed() > MAX_OVERLAP);
     target.get_or_insert((current, Instant::now())).0
 }

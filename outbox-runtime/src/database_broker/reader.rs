@@ -1,7 +1,8 @@
-//! Reads one outbox for the partitions that an instance has of a group, of a history, or of a consumer that is behind.
+//! The task that reads one outbox for the front of a group, for a cohort, or for a consumer that reads the history.
 //!
-//! Whenever its state may be wrong, it ends the subscriptions, and their successors start at the stored positions. That is
-//! always safe. It runs while it has a partition.
+//! It serves all partitions that its instance has, and runs while it has one. Its state can become wrong in many ways: another
+//! instance takes a partition, the database is restored, or consumers are regrouped. It repairs none of them. It ends the
+//! affected subscriptions, and their successors start at the stored positions, which is always safe.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -14,12 +15,13 @@ use tracing::{debug, info};
 
 use super::feed::{Feed, Phase};
 use super::limits::TIMEOUT;
-use super::partition::{Partition, Regrouped};
+use super::partition::Partition;
 use super::positions::{Positions, join_group};
-use super::separation::Congestion;
+use super::separation::Regrouped;
 use super::source::{Claim, ReaderKey, Source};
 use crate::error::error_text;
 use crate::log_reader::{Context, Limits, LogReader, Memory, Shards};
+use crate::policy::backlog::{BacklogTimer, EventCounts, TOLERATED_EVENTS, Workloads};
 use crate::policy::backoff::Backoff;
 use crate::store::{Error, Progress, ShardSet, Signal, partition_of, shards_of};
 
@@ -36,6 +38,14 @@ const LIMITS: Limits = Limits {
     max_backoff: TIMEOUT,
     needs_content: true,
 };
+/// The memory of a cohort's reader. It is smaller, because there can be many, and each renewal discards it.
+const HELD_BY_COHORT: Memory = Memory {
+    messages: 2_500,
+    bytes: 16 << 20,
+};
+/// The number of oldest events whose consumers are compared. Later events wait for these, so they must not count: a
+/// consumer whose backlog follows that of another one would look just as busy, while it stands still.
+const COMPARED_EVENTS: usize = 512;
 /// How long acknowledgements and new subscriptions wait, so that one step serves many.
 const GATHER: Duration = Duration::from_millis(5);
 /// The interval of the pings that find dead connections.
@@ -53,7 +63,7 @@ pub(super) struct Reader {
     /// The feeds whose partitions are being claimed.
     claiming: Vec<Arc<Feed>>,
     positions: Positions,
-    congestion: Congestion,
+    backlog: BacklogTimer,
     /// Signals that another task waits for the stored positions.
     awaited: watch::Receiver<u64>,
     /// What the feeds report.
@@ -77,7 +87,8 @@ impl Reader {
     }
 
     fn new(source: Arc<Source>, key: ReaderKey, wake: Arc<Notify>) -> Self {
-        let context = Context::new(source.service.clone(), LIMITS, None);
+        let held = key.1.as_ref().map_or(LIMITS.held, |_| HELD_BY_COHORT);
+        let context = Context::new(source.service.clone(), Limits { held, ..LIMITS }, None);
         Self {
             log: LogReader::new(&context, "can't read new events"),
             awaited: context.service.signals.subscribe(Signal::Positions),
@@ -89,7 +100,7 @@ impl Reader {
             partitions: BTreeMap::new(),
             claiming: Vec::new(),
             positions: Positions::new(),
-            congestion: Congestion::default(),
+            backlog: BacklogTimer::default(),
             problem: None,
             is_retired: false,
         }
@@ -177,7 +188,7 @@ impl Reader {
         }
         let is_alone = self.partitions.len() == 1;
         for partition in self.partitions.values_mut() {
-            if partition.divide_memory(&mut self.log.cursors, LIMITS.held, is_alone) {
+            if partition.divide_memory(&mut self.log.cursors, self.context.limits.held, is_alone) {
                 self.log.read_soon();
             }
         }
@@ -204,26 +215,43 @@ impl Reader {
         let mut closed = Vec::new();
         for (&number, partition) in &mut self.partitions {
             let (finished, is_closed) = partition.advance(&mut self.shards, &self.log.cursors);
-            self.congestion.finished(finished);
+            self.backlog.finished(finished);
             closed.extend(is_closed.then_some(number));
         }
         closed.into_iter().for_each(|number| self.leave(number));
     }
 
-    /// Renews the subscriptions in which consumers leave the front or return to it.
+    /// What the oldest events mean for each consumer, if they have waited long enough to be a backlog.
+    fn find_backlog(&mut self) -> Option<Workloads> {
+        let inbox = self
+            .partitions
+            .values()
+            .next()?
+            .feed
+            .wanted
+            .inbox
+            .as_ref()?;
+        // A cohort has few lanes, so a few long jobs of one member can already stop the others.
+        let tolerated = self.key.1.as_ref().map_or(TOLERATED_EVENTS, |_| 0);
+        let (held, window) = (self.held().messages, inbox.separate_after);
+        if !self.backlog.has_elapsed(held, tolerated, window) {
+            return None;
+        }
+        let (mut waiting, each) = (EventCounts::new(), COMPARED_EVENTS / self.partitions.len());
+        for partition in self.partitions.values() {
+            for event_type in partition.feed.state().waiting_types().take(each) {
+                *waiting.entry(event_type.clone()).or_default() += 1;
+            }
+        }
+        Some(inbox.consumers.workloads(&waiting))
+    }
+
+    /// Renews the subscriptions in which consumers leave this reader or return to it.
     fn regroup(&mut self) {
-        let first = self.partitions.values().next();
-        let Some(separation) = first.and_then(|one| one.feed.wanted.separation.as_ref()) else {
-            return;
-        };
-        let busy = self.congestion.check(
-            self.held().messages,
-            separation.window,
-            &*separation.consumers,
-        );
+        let workloads = self.find_backlog();
         let all = self.partitions.iter_mut();
         let changes = Vec::from_iter(
-            all.filter_map(|(&number, one)| Some((number, one.regroup(busy.as_ref())?))),
+            all.filter_map(|(&number, one)| Some((number, one.regroup(workloads.as_ref())?))),
         );
         let (mut left, mut returned) = (BTreeSet::new(), BTreeSet::new());
         for (number, change) in changes {
@@ -248,7 +276,7 @@ impl Reader {
         }
     }
 
-    /// Whether it claims and stores rows. The position of a consumer that is behind is in those of its group.
+    /// Whether it claims and stores rows. The position of a cohort is in those of its group.
     const fn has_rows(&self) -> bool {
         self.key.1.is_none()
     }

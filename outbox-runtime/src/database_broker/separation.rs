@@ -1,133 +1,99 @@
-//! Which consumers leave the others because they have a backlog, and when they return. It has no I/O.
-//! `docs/decisions/backlogs.md` has the reasons.
+//! Lets consumers with a backlog read on their own, and lets them return.
+//!
+//! The consumers of a group share one reader, the *front*, because a reader for each would read each row many times. If
+//! the front has a backlog, its busy consumers leave (`policy/backlog.rs`), and the others pass them.
+//!
+//! Consumers that leave together share a reader too, and are called a *cohort*. So ten consumers that are late after a
+//! downtime cost one more read of the outbox, not ten. The same rule divides a cohort if some of its members delay the
+//! others. A cohort returns when it has caught up.
+//!
+//! A change only edits the stored positions (`store/log/ahead.rs`), and withdraws the subscription. The next subscription
+//! opens the readers that the positions describe, exactly as after a crash. `docs/decisions/backlogs.md` has the reasons.
 
-use std::collections::BTreeMap;
-use std::sync::Arc;
-use std::time::Duration;
-
-use tokio::time::Instant;
-use tokio_util::task::TaskTracker;
-
+use super::feed::Role;
+use super::partition::{Partition, recent};
+use crate::broker::audience::SubscribingInbox;
 use crate::log_reader::Memory;
+use crate::policy::backlog::{WINDOWS_APART, Workloads, leaving};
+use crate::store::Cohort;
 
-/// A reader has a backlog if more events than these have waited for a whole window.
-const MAX_WAITING: usize = 64;
-/// Maximum number of consumers that read a partition on their own. Each has a reader with its own memory.
-const MAX_APART: usize = 12;
-/// A subscription lasts this number of windows before a consumer returns, so that a steady load does not renew it often.
-pub(crate) const WINDOWS_APART: u32 = 20;
-
-/// For each consumer, the time that its deliveries have taken.
-pub(crate) type BusyTimes = BTreeMap<String, Duration>;
-
-/// The consumers of all programs of a group, as an instance knows them now.
-pub(crate) trait Consumers: Send + Sync {
-    /// Whether a consumer of an event type meets a condition.
-    fn any_of(&self, event_type: &str, condition: &dyn Fn(&str) -> bool) -> bool;
-
-    fn is_saga(&self, consumer: &str) -> bool;
-
-    /// The totals of all that don't read the history.
-    fn busy_times(&self) -> BusyTimes;
+/// The consumers that have left their reader in a partition, or have returned to the front.
+pub(super) enum Regrouped {
+    Left(Cohort),
+    Returned(Cohort),
 }
 
-/// What an instance needs to separate its consumers.
-pub(crate) struct Separation {
-    pub(super) consumers: Arc<dyn Consumers>,
-    /// The time over which a backlog is measured.
-    pub(super) window: Duration,
-    prefetch: Memory,
-    /// Has a token for each open feed of a consumer that is behind.
-    pub(super) feeds: TaskTracker,
-}
-
-impl Separation {
-    /// The numbers are `prefetch` and `prefetch_bytes`.
-    pub(crate) fn new(
-        consumers: Arc<dyn Consumers>,
-        window: Duration,
-        (messages, bytes): (usize, usize),
-    ) -> Self {
-        Self {
-            consumers,
-            window,
-            prefetch: Memory { messages, bytes },
-            feeds: TaskTracker::new(),
-        }
+impl Partition {
+    /// `workloads` is set if the reader has a backlog. After a change, the reader must leave the partition at once, which
+    /// stores the new positions.
+    pub(super) fn regroup(&mut self, workloads: Option<&Workloads>) -> Option<Regrouped> {
+        let inbox = self.feed.wanted.inbox.clone()?;
+        let workloads = workloads.filter(|_| self.feed.state().has_events());
+        let regrouped = match &self.feed.wanted.role {
+            Role::Group => self.regroup_front(&inbox, workloads)?,
+            Role::Behind(group, cohort) => {
+                let mut own = workloads?.clone();
+                own.retain(|consumer, _| cohort.contains(consumer));
+                Regrouped::Left(group.state().ahead.separate(leaving(&own, false))?)
+            }
+            Role::History(_) => return None,
+        };
+        inbox.withdrawn.cancel();
+        Some(regrouped)
     }
 
-    pub(super) const fn stay(&self) -> Duration {
-        self.window.saturating_mul(WINDOWS_APART)
-    }
-
-    /// The lanes and bytes that one feed of a consumer with a backlog may have unacknowledged. Together, they leave a
-    /// quarter of the prefetch to the others.
-    pub(super) fn room(&self) -> Memory {
-        let part = |all: usize| (all / 4 * 3 / self.feeds.len().max(1)).max(1);
-        Memory {
-            messages: part(self.prefetch.messages),
-            bytes: part(self.prefetch.bytes),
-        }
-    }
-}
-
-/// Finds a backlog among the events that a reader holds.
-#[derive(Default)]
-pub(crate) struct Congestion(Option<Window>);
-
-struct Window {
-    since: Instant,
-    /// The events at its start, less those that were finished since.
-    waiting: usize,
-    busy: BusyTimes,
-}
-
-impl Congestion {
-    pub(crate) fn finished(&mut self, events: usize) {
-        if let Some(window) = &mut self.0 {
-            window.waiting = window.waiting.saturating_sub(events);
-        }
-    }
-
-    /// If a window with a backlog has ended, returns the time that each consumer has taken in it.
-    pub(crate) fn check(
+    fn regroup_front(
         &mut self,
-        held: usize,
-        time: Duration,
-        consumers: &dyn Consumers,
-    ) -> Option<BusyTimes> {
-        self.0
-            .take_if(|window| window.waiting.min(held) <= MAX_WAITING);
-        if held <= MAX_WAITING {
-            return None;
-        }
-        self.0.get_or_insert_with(|| Window {
-            since: Instant::now(),
-            waiting: held,
-            busy: consumers.busy_times(),
+        inbox: &SubscribingInbox,
+        workloads: Option<&Workloads>,
+    ) -> Option<Regrouped> {
+        let (since, mut state) = (self.separable_since?, self.feed.state());
+        let ahead = &mut state.ahead;
+        let left = workloads.and_then(|all| {
+            let mut own = all.clone();
+            own.retain(|consumer, _| !ahead.behind.contains_key(consumer));
+            // The front has priority over the cohorts. So it must not keep a backlog while there are any.
+            ahead.separate(leaving(&own, ahead.is_apart()))
         });
-        let window = self.0.take_if(|window| window.since.elapsed() >= time)?;
-        let mut busy = consumers.busy_times();
-        for (consumer, time) in &mut busy {
-            *time = time.saturating_sub(window.busy.get(consumer).copied().unwrap_or_default());
-        }
-        Some(busy)
+        let may_return = since.elapsed() >= inbox.separate_after.saturating_mul(WINDOWS_APART);
+        let regrouped = match left {
+            Some(left) => Regrouped::Left(left),
+            None if may_return && ahead.is_apart() => {
+                // Both must be at the end of the outbox. If a long job holds one of them back, the other one would
+                // have to repeat all events since then.
+                let end = ahead.positions().fold(ahead.anchor().up_to, i64::max);
+                Regrouped::Returned(ahead.rejoin(recent(&mut self.target, end))?)
+            }
+            None => return None,
+        };
+        (self.progress.position, self.progress.ahead) = (ahead.lowest(), Some(ahead.clone()));
+        Some(regrouped)
     }
 }
 
-/// The consumers that leave the front of a partition, the busiest first: those with a tenth of the highest time.
-///
-/// If all are about equally busy, nobody gains. But once one has left, the front must stay free for its return.
-pub(crate) fn leaving<'a, T>(busy: &'a BusyTimes, behind: &BTreeMap<String, T>) -> Vec<&'a String> {
-    let front = busy.iter().filter(|one| !behind.contains_key(one.0));
-    let mut front = Vec::from_iter(front.map(|(consumer, &time)| (time, consumer)));
-    front.sort_unstable_by(|one, other| other.cmp(one));
-    let most = front.first().map(|one| one.0).unwrap_or_default();
-    let least = front.last().map(|one| one.0).filter(|_| behind.is_empty());
-    front.retain(|&(time, _)| time >= most / 10 && time / 2 > least.unwrap_or_default());
-    front.truncate(MAX_APART.saturating_sub(behind.len()));
-    front.into_iter().map(|one| one.1).collect()
+/// The lanes and bytes that each of the `feeds` of all cohorts may have unacknowledged. Together, they leave a quarter of
+/// the inbox's prefetch to the front.
+pub(super) fn room_of_feed(prefetch: Memory, feeds: usize) -> Memory {
+    let part = |all: usize| (all / 4 * 3 / feeds.max(1)).max(1);
+    Memory {
+        messages: part(prefetch.messages),
+        bytes: part(prefetch.bytes),
+    }
 }
 
 #[cfg(test)]
-mod tests;
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_feeds_of_cohorts_leave_a_quarter_of_the_prefetch() {
+        let prefetch = Memory {
+            messages: 256,
+            bytes: 6_400,
+        };
+        for (feeds, lanes, bytes) in [(1, 192, 4_800), (16, 12, 300), (400, 1, 12)] {
+            let room = room_of_feed(prefetch, feeds);
+            assert_eq!((room.messages, room.bytes), (lanes, bytes));
+        }
+    }
+}

@@ -1,4 +1,7 @@
-//! An outbox that groups read.
+//! An outbox that groups read: its running readers, its checks, and the start of a reader in a partition.
+//!
+//! A lease alone can't stop a frozen instance from storing an old position. So each start raises the epoch of the partition, and
+//! only the reader with that epoch can store positions.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, Weak};
@@ -15,8 +18,8 @@ use crate::coordination::incidents::log_check::{Verdict, verdict};
 use crate::lock::lock;
 use crate::service::{Service, store_read};
 use crate::store::{
-    Ahead, Anchor, Error, MAX_COUNTED_EVENTS, PartitionRow, ReaderName, SUBSCRIPTIONS_MIGRATION,
-    Session, Signal,
+    Ahead, Anchor, Cohort, Error, MAX_COUNTED_EVENTS, PartitionRow, ReaderName,
+    SUBSCRIPTIONS_MIGRATION, Session, Signal,
 };
 use crate::unit_of_work::retry;
 
@@ -33,8 +36,8 @@ pub(crate) struct Source {
     pub(super) tasks: TaskTracker,
 }
 
-/// Identifies a running reader: whose positions it has, and the consumer if it reads for one that is behind.
-pub(super) type ReaderKey = (ReaderName, Option<String>);
+/// Identifies a running reader: whose positions it has, and its cohort if it reads for one.
+pub(super) type ReaderKey = (ReaderName, Option<Arc<Cohort>>);
 
 /// The feeds that wait for the claim of their partitions.
 struct Mailbox {
@@ -126,8 +129,7 @@ impl Source {
         wanted: Option<&Wanted>,
         partitions: &[i16],
     ) -> Result<Claim, Error> {
-        let inbox = wanted.and_then(|one| one.inbox);
-        let knows_consumers = wanted.is_some_and(|one| one.separation.is_some());
+        let inbox = wanted.and_then(|one| Some(one.inbox.as_ref()?.id));
         let (store, failed) = (&*self.service.store, || Error::database(SUBSCRIBING));
         let claim = async {
             if !self.service.database.has_schemas && store.names.schema().is_some() {
@@ -152,7 +154,7 @@ impl Source {
             let mut valid = Anchor::default();
             for row in &mut rows {
                 self.take_over(name, inbox, row)?;
-                let is_apart = knows_consumers && row.ahead.is_apart();
+                let is_apart = inbox.is_some() && row.ahead.is_apart();
                 if is_apart
                     && (row.ahead.anchor() == valid
                         || self.has_anchor(connection, row.ahead.anchor()).await?)
@@ -256,9 +258,11 @@ impl Source {
                 );
             };
             let event_types = Vec::from_iter(event_types.iter().map(String::as_str));
-            let (events, has_more) =
-                store_read!(self.service, COUNTING, count_above(&[front], &event_types))?;
-            Ok(Some(events.max(has_more.into())))
+            let unread = store_read!(self.service, COUNTING, unread_events(&[front].into()))?;
+            let has_more = unread.cut_at().is_some();
+            Ok(Some(
+                unread.above(&[front], &event_types).max(has_more.into()),
+            ))
         };
         let unread = self.in_time(count).await?;
         if unread > Some(0) && partition.is_some() {

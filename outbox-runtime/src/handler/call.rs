@@ -93,11 +93,6 @@ impl CallRegistration {
     pub(crate) const fn lease(&self) -> Duration {
         self.timeout.saturating_mul(2)
     }
-
-    /// Whether its effect may happen twice.
-    pub(crate) const fn may_repeat(&self) -> bool {
-        matches!(self.on_unknown, OnUnknown::Repeat)
-    }
 }
 
 /// What happens if a request may have had its effect.

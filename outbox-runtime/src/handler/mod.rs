@@ -7,11 +7,13 @@ mod decoder;
 mod failure;
 mod failure_event;
 mod handled_events;
+mod job;
 mod registration;
 #[cfg(feature = "sequences")]
 mod sequence;
 mod state;
 
+pub(crate) use self::job::USUAL_DURATION;
 pub use crate::store::AggregateRegistration;
 pub use batch::{BatchCall, BatchEntry};
 pub use call::{

@@ -121,12 +121,6 @@ impl HandlerRegistration {
         Ok(tenants.scope(tenant.filter(|_| !self.is_unique_across_tenants)))
     }
 
-    /// The timeout that the attribute sets; zero if it has the default or no timeout.
-    pub(crate) fn own_timeout(&self) -> Duration {
-        let own = self.timeout.filter(|_| self.is_timeout_set);
-        own.unwrap_or_default()
-    }
-
     pub(crate) fn saga_key(&self) -> Option<&'static SagaKey> {
         self.entries.iter().find_map(|entry| entry.downcast_ref())
     }

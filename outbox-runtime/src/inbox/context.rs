@@ -1,3 +1,8 @@
+//! The state that all parts of a running consumer share.
+//!
+//! Most parts need the options, the handlers and the list of consumers. That list changes during a deployment, so a part asks
+//! for it each time, and keeps no copy.
+
 use std::sync::{Arc, Mutex};
 
 use tokio::sync::{Notify, OnceCell};
@@ -10,14 +15,16 @@ use super::load::Load;
 use super::options::ConsumerOptions;
 use super::pause_gates::PauseGates;
 use super::typed::TypedOutbox;
+use crate::broker::audience::Consumers;
 use crate::domain::{Message, MessageContext, Metadata, TICK_DAY_HEADER};
 use crate::handler::States;
 use crate::health::HealthHandle;
 use crate::lock::lock;
+use crate::policy::backlog::{EventCounts, Workloads};
+use crate::saga::messages::TIMEOUT_EVENT;
 use crate::service::Service;
 use crate::store::Driver;
 
-/// The state that all parts of a running consumer share.
 pub(super) struct Context {
     pub(super) service: Service,
     pub(super) typed: Arc<dyn TypedOutbox>,
@@ -96,6 +103,20 @@ impl Context {
             Some(release) => release == self.release().await,
             None => false,
         }
+    }
+}
+
+impl Consumers for Context {
+    fn any_of(&self, event_type: &str, condition: &dyn Fn(&str) -> bool) -> bool {
+        self.consumers().of(event_type).any(|one| condition(one))
+    }
+
+    fn is_saga(&self, consumer: &str) -> bool {
+        self.any_of(TIMEOUT_EVENT, &|saga| saga == consumer)
+    }
+
+    fn workloads(&self, waiting: &EventCounts) -> Workloads {
+        self.load.workloads(&self.consumers(), waiting)
     }
 }
 

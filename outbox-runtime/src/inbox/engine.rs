@@ -1,3 +1,8 @@
+//! Starts the parts of a running consumer, and stops them in the right order.
+//!
+//! A shutdown could simply wait for all handlers and then end its lease. But a long job would then keep the partitions from
+//! the next instance for minutes. So beside a long job, the lease ends first, and the job continues until the deadline.
+
 use std::convert::Infallible;
 use std::future::pending;
 use std::num::NonZeroU16;
@@ -141,10 +146,13 @@ impl Engine {
                 Some(_) => self.run_leased(lease).await,
             }
         };
+        let (window, count) = (context.options.timers.separate_after, || {
+            self.pipeline.count()
+        });
         tokio::select! {
             result = read => result,
             never = Box::pin(self.claims.renew()) => match never {},
-            never = Box::pin(context.find_backlogs(|| self.pipeline.count())), if parks_backlogs => match never {},
+            never = Box::pin(context.load.find_backlogs(context, window, count)), if parks_backlogs => match never {},
         }
     }
 
@@ -164,7 +172,7 @@ impl Engine {
                 pending::<()>().await;
             }
             self.wait_for_long_run().await;
-            self.unless_long(reader.finish(subscription)).await;
+            reader.finish(subscription).await;
         };
         let result = self.shut_down(reading, &mut lease).await;
         lease.end().await;
@@ -198,32 +206,14 @@ impl Engine {
         result
     }
 
-    /// Reads a partition until it is stopped or lost, and waits until its messages in progress are finished.
+    /// Reads a partition until it is stopped or lost, and then frees it for the next instance.
     async fn read_partition(&self, owned: OwnedPartition, finished: &Notify) {
         let partition = Some(owned.partition);
         let reader = self.subscriptions.reader(partition, owned.stop, owned.lag);
         let subscription = reader.run().await;
-        self.unless_long(reader.finish(subscription)).await;
+        reader.finish(subscription).await;
         owned.finished.cancel();
         finished.notify_one();
-    }
-
-    /// Waits for the messages in progress, but not for a long handler, because nobody would read the other messages. The
-    /// next reader receives that message too, as after an expired lease.
-    async fn unless_long(&self, finishing: impl Future<Output = ()>) {
-        let has_long_handler = async {
-            loop {
-                sleep(LONG_RUN).await;
-                let runs = self.context.service.long_runs.list();
-                if runs.iter().any(|(_, run)| run.call.is_none()) {
-                    break;
-                }
-            }
-        };
-        tokio::select! {
-            () = finishing => {}
-            () = has_long_handler => {}
-        }
     }
 
     async fn wait_for_long_run(&self) {

@@ -57,6 +57,8 @@ pub(super) enum FailureCause {
     Handler,
     /// The service's own database failed, or the runtime refused the message.
     Runtime,
+    /// The wait for its inbox row has timed out, because another instance is running its handler. It is not counted.
+    RunsElsewhere,
     /// Another unit of work has changed the aggregate.
     Conflict,
     /// A conflict in an `add` of an id that the handler did not find. It persists if loads skip the row.

@@ -1,5 +1,10 @@
-//! Measures the time that deliveries take, to find the consumers that have a backlog. `DatabaseBroker` lets them read on
-//! their own. At another broker, their messages are parked.
+//! Measures how long each consumer needs for a message.
+//!
+//! A count of waiting events does not show who delays whom: 1,000 events take a second for one consumer, and an hour for
+//! another. So `policy/backlog.rs` weighs them by these times.
+//!
+//! `DatabaseBroker` then gives the slow consumers a reader of their own. Any other broker has one position for the whole
+//! group, so the others can pass only messages that are parked. [`Load::find_backlogs`] decides whose messages those are.
 
 use std::collections::BTreeMap;
 use std::convert::Infallible;
@@ -9,79 +14,103 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep};
 use tracing::debug;
 
-use super::context::Context;
-use crate::database_broker::{BusyTimes, Congestion, Consumers, WINDOWS_APART, leaving};
+use super::handlers::KnownConsumers;
+use crate::broker::audience::Consumers;
 use crate::lock::lock;
-use crate::saga::messages::TIMEOUT_EVENT;
+use crate::policy::backlog::{
+    BacklogTimer, EventCounts, TOLERATED_EVENTS, WINDOWS_APART, Workloads, leaving,
+};
 
-/// A long job counts when it ends, and must not outweigh the backlog of that moment.
+/// One long job must not make its consumer look slow for hours, so a message counts with at most this time.
 const MAX_COUNTED: Duration = Duration::from_millis(500);
-/// A backlog is parked only if fewer deliveries are finished in half a window.
+/// The mean covers about this number of messages. With fewer, one slow commit would divide equally fast consumers.
+const MEAN_OF: u32 = 512;
+/// A consumer is fast if it needs less than this for a message.
+const FAST: Duration = Duration::from_millis(5);
+/// A backlog is parked only if fewer messages are finished in half a window. Otherwise, parking would be no faster.
 const MAX_RATE: usize = 200;
 
 #[derive(Default)]
 pub(super) struct Load {
-    /// The total time for which each consumer has handled or parked deliveries.
-    busy: Mutex<BusyTimes>,
-    /// The consumers whose deliveries are parked, and since when.
+    /// For each consumer, the time for which it has handled or parked its latest messages, and their number.
+    times: Mutex<BTreeMap<String, (Duration, u32)>>,
+    /// The consumers whose messages are parked, and since when.
     backlogs: Mutex<BTreeMap<String, Instant>>,
 }
 
-impl Context {
-    /// Marks the consumers with a backlog for a while. `count` returns the held and the newly finished deliveries.
-    pub(super) async fn find_backlogs(&self, count: impl Fn() -> (usize, usize)) -> Infallible {
-        let (window, mut congestion) = (self.options.timers.separate_after, Congestion::default());
-        loop {
-            sleep(window / 2).await;
-            let (held, finished) = count();
-            congestion.finished(finished);
-            let busy = congestion.check(held, window, self).unwrap_or_default();
-            let mut backlogs = lock(&self.load.backlogs);
-            backlogs.retain(|_, since| since.elapsed() < window * WINDOWS_APART);
-            // Parking only pays if it is much faster than the handlers.
-            for consumer in leaving(&busy, &BTreeMap::<_, ()>::new())
-                .into_iter()
-                .filter(|_| finished < MAX_RATE)
-            {
-                debug!(
-                    consumer,
-                    "the consumer has a backlog; its messages are parked"
-                );
-                backlogs.insert(consumer.clone(), Instant::now());
-            }
+impl Load {
+    /// Records that a consumer has handled or parked a number of messages since a time.
+    pub(super) fn add(&self, consumer: &str, since: Instant, messages: usize) {
+        let messages = u32::try_from(messages).unwrap_or(MEAN_OF);
+        let time = since.elapsed().min(MAX_COUNTED.saturating_mul(messages));
+        let mut all = lock(&self.times);
+        match all.get_mut(consumer) {
+            Some(own) if own.1 < MEAN_OF => *own = (own.0 + time, own.1 + messages),
+            Some(own) => *own = (own.0 / 2 + time, own.1 / 2 + messages),
+            None => drop(all.insert(consumer.to_owned(), (time, messages))),
         }
     }
-}
 
-impl Load {
+    /// `None` before its first message.
+    fn mean(&self, consumer: &str) -> Option<Duration> {
+        let (time, messages) = *lock(&self.times).get(consumer)?;
+        time.checked_div(messages)
+    }
+
+    pub(super) fn is_fast(&self, consumer: &str) -> bool {
+        self.mean(consumer).is_some_and(|mean| mean < FAST)
+    }
+
+    /// See [`Consumers::workloads`]. A consumer without a finished message counts as the slowest of those that wait.
+    pub(super) fn workloads(&self, known: &KnownConsumers, waiting: &EventCounts) -> Workloads {
+        let mut events = BTreeMap::from_iter(known.all().map(|consumer| (consumer, 0)));
+        for (event_type, count) in waiting {
+            for consumer in known.of(event_type) {
+                *events.entry(consumer).or_default() += count;
+            }
+        }
+        events.retain(|consumer, _| !known.histories.contains_key(*consumer));
+        let busy = events.iter().filter(|(_, count)| **count > 0);
+        let slowest = busy.filter_map(|(consumer, _)| self.mean(consumer)).max();
+        let workloads = events.into_iter().map(|(consumer, count)| {
+            let mean = self.mean(consumer).or(slowest).unwrap_or(MAX_COUNTED);
+            let count = u32::try_from(count).unwrap_or(u32::MAX);
+            (consumer.clone(), mean.saturating_mul(count))
+        });
+        workloads.collect()
+    }
+
+    /// Whether the delivered messages of a consumer are parked.
     pub(super) fn has_backlog(&self, consumer: &str) -> bool {
         lock(&self.backlogs).contains_key(consumer)
     }
 
-    pub(super) fn add(&self, consumer: &str, since: Instant) {
-        let (time, mut all) = (since.elapsed().min(MAX_COUNTED), lock(&self.busy));
-        match all.get_mut(consumer) {
-            Some(total) => *total += time,
-            None => drop(all.insert(consumer.to_owned(), time)),
+    /// Keeps [`has_backlog`](Self::has_backlog) up to date. `count` returns the messages in memory, and the number of
+    /// those that were finished since its last call.
+    pub(super) async fn find_backlogs(
+        &self,
+        consumers: &dyn Consumers,
+        window: Duration,
+        count: impl Fn() -> (EventCounts, usize),
+    ) -> Infallible {
+        let mut timer = BacklogTimer::default();
+        loop {
+            sleep(window / 2).await;
+            let (held, finished) = count();
+            timer.finished(finished);
+            let mut backlogs = lock(&self.backlogs);
+            backlogs.retain(|_, since| since.elapsed() < window * WINDOWS_APART);
+            let has_elapsed = timer.has_elapsed(held.values().sum(), TOLERATED_EVENTS, window);
+            if !has_elapsed || finished >= MAX_RATE {
+                continue;
+            }
+            for consumer in leaving(&consumers.workloads(&held), false) {
+                debug!(
+                    consumer,
+                    "the consumer has a backlog; its messages are parked"
+                );
+                backlogs.insert(consumer, Instant::now());
+            }
         }
-    }
-}
-
-impl Consumers for Context {
-    fn any_of(&self, event_type: &str, condition: &dyn Fn(&str) -> bool) -> bool {
-        self.consumers().of(event_type).any(|one| condition(one))
-    }
-
-    fn is_saga(&self, consumer: &str) -> bool {
-        self.any_of(TIMEOUT_EVENT, &|saga| saga == consumer)
-    }
-
-    fn busy_times(&self) -> BusyTimes {
-        let (known, totals) = (self.consumers(), lock(&self.load.busy));
-        let live = known
-            .all()
-            .filter(|one| !known.histories.contains_key(*one));
-        live.map(|one| (one.clone(), totals.get(one).copied().unwrap_or_default()))
-            .collect()
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 
-use crate::broker::group::Audience;
+use crate::broker::audience::Audience;
 use crate::broker::{Acknowledge, BrokerError, Delivery, StreamOffset};
 use crate::deprecated::Attempt;
 

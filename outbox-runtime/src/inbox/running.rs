@@ -1,10 +1,14 @@
 //! Stores the long runs of this instance, so that operators and other instances see them.
+//!
+//! From outside, a job that runs for an hour looks like a message that is stuck, or like one whose process has crashed. A row
+//! for each running message would double the commits, so only those that have been running for 5 s are stored.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use uuid::Uuid;
 
 use super::context::Context;
+use crate::domain::MessageId;
 use crate::service::{store_read, store_write};
 use crate::store::{Error, JOBS_MIGRATION, RunningMessage};
 
@@ -64,6 +68,17 @@ impl Running {
         self.has_rows = !own.is_empty();
         Ok(())
     }
+}
+
+/// Whether an instance with a valid lease has been running a message for some seconds. `false` if that can't be read.
+pub(super) async fn is_listed(context: &Context, consumer: &str, id: MessageId) -> bool {
+    let all = store_read!(
+        context.service,
+        "reading the running messages",
+        running_messages()
+    );
+    let mut all = all.iter().flatten();
+    all.any(|run| run.consumer == consumer && run.message_id == id)
 }
 
 fn identities(all: &[RunningMessage]) -> BTreeSet<(&str, Uuid, bool)> {

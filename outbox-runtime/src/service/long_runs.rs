@@ -50,6 +50,13 @@ impl LongRuns {
         work.await
     }
 
+    /// Whether a consumer's handler has been running with a message for some seconds.
+    pub(crate) fn has_handler(&self, consumer: &str, id: MessageId) -> bool {
+        let is_it =
+            |run: &LongRun| (run.consumer, run.message_id, run.call) == (consumer, id, None);
+        lock(&self.all).values().any(|(_, run)| is_it(run))
+    }
+
     /// Each with the time since its start, the oldest first.
     pub(crate) fn list(&self) -> Vec<(Duration, LongRun)> {
         let all = lock(&self.all);

@@ -65,7 +65,7 @@ pub use driver::transaction::{Begin, ServerState, TransactionStore};
 pub use driver::value::Value;
 pub(crate) use error::{Cause, TRANSACTION_OVER, classify};
 pub use error::{ConflictMark, Error, ErrorClass, OnceError};
-pub use inbox::claims::{AttemptStep, Claim, ClaimResult, InboxStore};
+pub use inbox::claims::{AttemptStep, Claim, ClaimResult, EarlierRow, InboxStore};
 pub use inbox::consumer_names::ConsumerNames;
 pub use inbox::consumers::{ConsumerList, HandlerKey, RegisteredHandler};
 pub(crate) use inbox::consumers::{MAX_UNSEEN, MIN_UPTIME, SEEN_INTERVAL};
@@ -83,7 +83,7 @@ pub use inspect::republish::{EventCriteria, EventRequest, EventsToCopy, FoundEve
 pub use inspect::status::FindingRow;
 pub(crate) use inspect::status::{InstanceRow, RateRow, created_objects};
 pub(crate) use inspect::waiting::{HeaderRows, SAGA_PLACE, Sample};
-pub(crate) use log::ahead::{Ahead, MAX_COUNTED_EVENTS, PartitionPositions};
+pub(crate) use log::ahead::{Ahead, Cohort, MAX_COUNTED_EVENTS, PartitionPositions, UnreadEvents};
 #[cfg(any(feature = "sqlx-sqlite", feature = "sqlx-postgres"))]
 pub(crate) use log::relay::RowCollector;
 pub use log::relay::{
@@ -156,7 +156,7 @@ pub(crate) use upkeep::settings::{BrokerKind, RetentionRow};
 pub use upkeep::testing::PendingEvent;
 pub use workflows::calls::{CallRow, CallState};
 pub(crate) use workflows::calls::{first_call_key, next_call_key};
-pub use workflows::new_calls::{NewAnswer, NewCall, PeekedMessage};
+pub use workflows::new_calls::{NewAnswer, NewCall};
 pub(crate) use workflows::rates::RateRequest;
 pub(crate) use workflows::recurring::{Advance, OVERDUE_AFTER, RecurringRow};
 #[cfg(feature = "recurring")]

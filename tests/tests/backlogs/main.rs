@@ -10,6 +10,8 @@
 #![cfg_attr(not(feature = "all-tests"), allow(unused))]
 
 #[cfg(feature = "all-tests")]
+mod cohorts;
+#[cfg(feature = "all-tests")]
 mod parking;
 mod passing;
 #[cfg(feature = "all-tests")]

@@ -11,6 +11,8 @@
 
 #[cfg(feature = "all-tests")]
 mod announcements;
+#[cfg(feature = "all-tests")]
+mod crowd;
 mod database_broker;
 #[cfg(feature = "all-tests")]
 mod days;

@@ -186,16 +186,6 @@ async fn serve<DB: TestDatabase>(pool: Pool<DB>) {
     consumer.run_until(finished).await.unwrap();
 }
 
-/// Sets the times in the column of a table to a minute ago.
-async fn expire<DB: TestDatabase>(fixture: &Fixture<DB>, table: &str, column: &str) {
-    let past = match DB::NAME {
-        "SQLite" => "unixepoch() * 1000 - 60000",
-        _ => "now() - interval '1 minute'",
-    };
-    let sql = format!("UPDATE {table} SET {column} = {past} WHERE {column} IS NOT NULL");
-    fixture.run_sql(&sql).await;
-}
-
 /// Starts the service until it stays up, like a supervisor. Returns the number of crashes.
 async fn supervise<DB: TestDatabase>(fixture: &Fixture<DB>, consumer: &str, waits: bool) -> u32 {
     for crashes in 0..10 {
@@ -211,10 +201,10 @@ async fn supervise<DB: TestDatabase>(fixture: &Fixture<DB>, consumer: &str, wait
         }
         assert_eq!(status.code(), Some(CRASHED));
         if waits {
-            expire(fixture, "outbox_lease", "ends_at").await;
+            fixture.expire("outbox_lease", "ends_at").await;
         }
-        expire(fixture, "inbox_attempt", "started_at").await;
-        expire(fixture, "inbox_call", "lease_until").await;
+        fixture.expire("inbox_attempt", "started_at").await;
+        fixture.expire("inbox_call", "lease_until").await;
         fixture.make_due().await;
     }
     panic!("the service never stays up");
@@ -281,24 +271,7 @@ async fn a_lookup_between_two_crashes_does_not_reset_their_count<DB: TestDatabas
 }
 
 async fn instances_that_share_calls_suspect_no_crash<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let count_suspects = match DB::NAME {
-        "SQLite" => {
-            "CREATE TRIGGER suspected AFTER UPDATE OF runs_alone ON inbox_attempt WHEN NEW.consumer LIKE '@%' \
-                     BEGIN INSERT INTO suspects VALUES (1); END"
-        }
-        "MySQL" => {
-            "CREATE TRIGGER suspected AFTER UPDATE ON inbox_attempt FOR EACH ROW INSERT INTO suspects \
-             SELECT 1 FROM DUAL WHERE NEW.consumer LIKE '@%' AND NEW.runs_alone <> OLD.runs_alone"
-        }
-        _ => {
-            "CREATE FUNCTION suspect() RETURNS trigger LANGUAGE plpgsql AS \
-              'BEGIN INSERT INTO suspects VALUES (1); RETURN NULL; END'; \
-              CREATE TRIGGER suspected AFTER UPDATE OF runs_alone ON inbox_attempt FOR EACH ROW \
-              WHEN (NEW.consumer LIKE '@%') EXECUTE FUNCTION suspect()"
-        }
-    };
-    fixture.run_sql("CREATE TABLE suspects (one integer)").await;
-    fixture.run_sql(count_suspects).await;
+    fixture.record_suspects().await;
     let (subscriber, attempts) = (MockSubscriber::new(), AttemptCounts::default());
     let instances = [
         subscriber.clone(),
@@ -325,7 +298,7 @@ async fn instances_that_share_calls_suspect_no_crash<DB: TestDatabase>(fixture: 
     for instance in instances {
         instance.stop().await.unwrap();
     }
-    assert_eq!(fixture.number("SELECT count(*) FROM suspects").await, 0);
+    assert_eq!(fixture.suspects().await, 0);
     assert_eq!(fixture.number(ATTEMPTS).await, 0);
 }
 
@@ -344,7 +317,7 @@ async fn shutdowns_during_a_handler_do_not_count_as_crashes<DB: TestDatabase>(
     let (script, slow) = (Script::default(), message(&paid("a", 1), "a", 1));
     script.set(CREDIT, [Behaviour::WaitFor(Arc::new(Semaphore::new(0)))]);
     fixture.add_lease("consumer", Duration::ZERO).await;
-    expire(&fixture, "outbox_lease", "ends_at").await;
+    fixture.expire("outbox_lease", "ends_at").await;
     let subscriber = MockSubscriber::new();
     let impatient = consumer(&fixture, &subscriber, &script, &[CREDIT])
         .with_options(options().shutdown_deadline(Duration::ZERO));

@@ -20,7 +20,7 @@ const LAYERS: &[(&str, &str)] = &[
     ("telemetry", "domain clock"),
     ("health", "domain error lock telemetry"),
     ("store", "domain error lock"),
-    ("broker", "domain error clock lock cooperative"),
+    ("broker", "domain error clock lock cooperative policy"),
     (
         "service",
         "domain error policy telemetry clock lock fault store",
@@ -61,7 +61,7 @@ const LAYERS: &[(&str, &str)] = &[
     (
         "inbox",
         "domain error telemetry clock lock cooperative policy fault store broker health service task unit_of_work coordination \
-         handler saga database_broker",
+         handler saga",
     ),
     (
         "operator",

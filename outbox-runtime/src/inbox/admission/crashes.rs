@@ -1,43 +1,53 @@
-//! Finds a message that crashes the process, and makes it a dead letter. See `docs/decisions/crashes.md`.
+//! Finds a message that crashes the process, and makes it a dead letter.
+//!
+//! A stack overflow or a lack of memory rolls the handler's transaction back, so nothing counts the attempt. The message is
+//! redelivered, and the next start crashes too. Counting each attempt before it runs would double the commits. So:
 //!
 //! 1. After a sign of a crash, an instance *watches* its next attempts: each has a row in `inbox_attempt` while it runs.
-//! 2. A message that already has a row was running at a crash. It runs alone, and its row counts that first.
-//! 3. A message that has not survived [`MAX_RUNS_ALONE`] such runs is not tried again.
+//! 2. If a message finds the row of an earlier attempt, it was running when its process ended. That proves nothing,
+//!    because other messages ran too. It is a *suspect*, and `suspects.rs` runs it so that a further crash can be counted.
+//! 3. After [`MAX_RUNS`] such crashes, it is not tried again.
 //!
-//! Each attempt, batch and external call holds a [`RunGuard`], so that another one can run alone.
+//! A row can also belong to a process that is alive: another instance can have the same message, or can't reach the
+//! database. So a row is believed only if it is old and no instance lists the message as running, and its owner tries
+//! to delete it until that succeeds. `docs/decisions/crashes.md` has the alternatives.
 
 use std::collections::HashSet;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use tokio::sync::{RwLock, RwLockReadGuard, RwLockWriteGuard};
-use tokio::time::sleep;
+use tokio::sync::OwnedRwLockReadGuard;
+use tokio::time::{Instant, sleep, timeout_at};
 use tracing::{Level, warn};
 
+use super::suspects::{Suspect, Suspects};
 use crate::domain::MessageId;
 use crate::error::error_text;
 use crate::health::Problems;
 use crate::inbox::context::Context;
 use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::limits::count_down;
+use crate::inbox::running::is_listed;
 use crate::lock::lock;
-use crate::store::{AttemptStep, Error, Receipt};
+use crate::store::{AttemptStep, EarlierRow, Error, Receipt};
 
-/// The number of crashes during which a message ran alone, after which it is a dead letter.
-const MAX_RUNS_ALONE: i32 = 3;
+/// The number of runs as a suspect that a message must fail to survive, to become a dead letter.
+const MAX_RUNS: i32 = 3;
 /// The number of attempts that are watched after a lease has expired. Duplicates don't count.
 const WATCHED_ATTEMPTS: usize = 1_000;
 /// The number of retries that are watched after a start beside another lease. Parked messages don't wait until the
 /// lease of a crashed instance has expired.
 const WATCHED_RETRIES: usize = 100;
 /// Delay before an attempt that another instance may be making.
-const BUSY_DELAY: Duration = Duration::from_millis(200);
+pub(super) const BUSY_DELAY: Duration = Duration::from_millis(200);
+/// Within this time, a living instance has deleted the row of a handler, or lists the message in `inbox_running`.
+const MIN_AGE: Duration = Duration::from_secs(10);
 
 const RECORDING: &str = "recording an attempt";
 
 /// The consumer and the message of an attempt.
-type AttemptId = (String, MessageId);
+pub(super) type AttemptId = (String, MessageId);
 
 /// Which attempts are watched, and which are running.
 pub(crate) struct CrashWatch {
@@ -47,47 +57,40 @@ pub(crate) struct CrashWatch {
     retries: AtomicUsize,
     /// Whether the last message was a duplicate. After a crash or a lost connection to the broker, many follow each other.
     pub(crate) expects_duplicates: AtomicBool,
-    /// A message that runs alone is its writer.
-    running: RwLock<()>,
+    suspects: Arc<Suspects>,
     /// The rows that this process may have written and has not deleted. They are no sign of a crash.
     own_rows: Mutex<HashSet<AttemptId>>,
 }
 
-/// The right to run the user's code. End it with [`CrashWatch::end`].
-pub(crate) struct RunGuard<'a> {
-    unwatched: Option<RwLockReadGuard<'a, ()>>,
-    /// With the problem that names the message.
-    alone: Option<(RwLockWriteGuard<'a, ()>, Box<Problems>)>,
+/// The right to run the user's code. Each attempt, batch and request holds one. End it with [`CrashWatch::end`].
+pub(crate) struct RunGuard {
+    /// Lets a suspect wait until this run has ended.
+    _pass: Option<OwnedRwLockReadGuard<()>>,
+    /// With the problem that names it in the health.
+    suspect: Option<Box<(Suspect, Problems)>>,
     /// The attempt, if it has a row.
     pub(crate) watched: Option<AttemptId>,
-    /// How often the message has begun to run alone, including this time.
-    runs_alone: i32,
 }
 
-impl RunGuard<'_> {
+impl RunGuard {
+    fn runs(&self) -> i32 {
+        self.suspect.as_ref().map_or(0, |suspect| suspect.0.runs)
+    }
+
     /// Whether the message must become a dead letter without an attempt.
-    pub(super) const fn is_crashing(&self) -> bool {
-        self.runs_alone > MAX_RUNS_ALONE
+    pub(super) fn is_crashing(&self) -> bool {
+        self.runs() > MAX_RUNS
     }
 }
 
-/// Whose row an attempt can find when it begins.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Rivals {
-    /// Only that of a crashed process.
-    None,
-    /// Also that of a running instance that has the message too.
-    OtherInstances,
-}
-
 /// The failure of a message that crashes the process.
-pub(super) fn crashed(guard: Option<&RunGuard<'_>>) -> Failure {
+pub(super) fn crashed(guard: Option<&RunGuard>) -> Failure {
     Failure {
         cause: FailureCause::Crash,
         // Building the event can crash too, so it is tried once.
-        raises_event: guard.is_some_and(|guard| guard.runs_alone == MAX_RUNS_ALONE + 1),
+        raises_event: guard.is_some_and(|guard| guard.runs() == MAX_RUNS + 1),
         ..Failure::refused(format!(
-            "the process crashed again and again, the last {MAX_RUNS_ALONE} times while it handled only this message; \
+            "the process crashed again and again, the last {MAX_RUNS} times while this message was the only suspect; \
              look for an abort, a stack overflow, a lack of memory or a kill, and then requeue or discard the message"
         ))
     }
@@ -101,7 +104,7 @@ impl CrashWatch {
             attempts: AtomicUsize::new(0),
             retries: AtomicUsize::new(if has_leases { WATCHED_RETRIES } else { 0 }),
             expects_duplicates: AtomicBool::new(false),
-            running: RwLock::default(),
+            suspects: Suspects::new(context),
             own_rows: Mutex::default(),
         }
     }
@@ -117,7 +120,12 @@ impl CrashWatch {
             self.attempts.store(WATCHED_ATTEMPTS, Ordering::Relaxed);
             saw_crash.store(false, Ordering::Relaxed);
         }
-        self.attempts.load(Ordering::Relaxed) > 0
+        self.attempts.load(Ordering::Relaxed) > 0 || self.watches_first_requests()
+    }
+
+    /// Whether even the first requests of external calls are watched.
+    pub(crate) fn watches_first_requests(&self) -> bool {
+        self.suspects.has_repeated()
     }
 
     pub(crate) fn is_watching_retries(&self) -> bool {
@@ -129,21 +137,12 @@ impl CrashWatch {
         self.is_watching() || count_down(&self.retries)
     }
 
-    /// Waits until no message runs alone.
-    pub(crate) async fn begin_unwatched(&self) -> RunGuard<'_> {
-        let unwatched = match self.running.try_read() {
-            Ok(unwatched) => unwatched,
-            Err(_) => {
-                // On SQLite, a kept transaction would block the attempts that are running.
-                self.context.connections.return_kept();
-                self.running.read().await
-            }
-        };
+    /// Waits until no suspect runs alone.
+    pub(crate) async fn begin_unwatched(&self) -> RunGuard {
         RunGuard {
-            unwatched: Some(unwatched),
-            alone: None,
+            _pass: Some(self.suspects.pass().await),
+            suspect: None,
             watched: None,
-            runs_alone: 0,
         }
     }
 
@@ -152,7 +151,7 @@ impl CrashWatch {
         &self,
         consumer: &str,
         id: MessageId,
-    ) -> Result<RunGuard<'_>, Error> {
+    ) -> Result<RunGuard, Error> {
         if !self.is_watching() || Box::pin(self.is_redelivery(consumer, id)).await {
             return Ok(self.begin_unwatched().await);
         }
@@ -164,21 +163,36 @@ impl CrashWatch {
         }
     }
 
-    /// Records an attempt, and waits until it may run. If another instance may be making it too, it is not watched,
-    /// and begins after a pause.
-    pub(crate) async fn begin_watched(&self, attempt: AttemptId) -> Result<RunGuard<'_>, Error> {
-        Box::pin(self.watch(attempt, Rivals::OtherInstances)).await
+    /// Records the attempt of a handler, and waits until it may run. If another instance may be making it too, the
+    /// result is an unwatched guard after a pause, and the caller asks again.
+    pub(crate) async fn begin_watched(&self, attempt: AttemptId) -> Result<RunGuard, Error> {
+        if let Some(guard) = Box::pin(self.watch(attempt, None)).await? {
+            return Ok(guard);
+        }
+        sleep(BUSY_DELAY).await;
+        Ok(self.begin_unwatched().await)
     }
 
-    /// Records an attempt that no other instance can be making, and waits until it may run.
-    pub(crate) async fn begin_exclusive(&self, attempt: AttemptId) -> Result<RunGuard<'_>, Error> {
-        Box::pin(self.watch(attempt, Rivals::None)).await
+    /// Records the request of a claimed call, and waits until it may run. Returns `None` if it is a suspect that still
+    /// waits for others at `start_by`.
+    pub(crate) async fn begin_claimed(
+        &self,
+        attempt: AttemptId,
+        start_by: Instant,
+    ) -> Result<Option<RunGuard>, Error> {
+        Box::pin(self.watch(attempt, Some(start_by))).await
     }
 
-    /// Records that the process has survived an attempt.
-    pub(crate) async fn end(&self, guard: RunGuard<'_>) {
-        if let Some(attempt) = &guard.watched {
-            Box::pin(self.end_attempt(attempt)).await;
+    /// Records that the process has survived an attempt. It outlasts an outage of the database, because the row would
+    /// otherwise look like a crash.
+    pub(crate) async fn end(&self, guard: RunGuard) {
+        let (Some(attempt), mut failures) = (&guard.watched, 0) else {
+            return;
+        };
+        while !Box::pin(self.end_attempt(attempt)).await && !self.context.stop.is_cancelled() {
+            failures += 1;
+            let backoff = sleep(self.context.options.database_backoff(failures));
+            self.context.stop.run_until_cancelled(backoff).await;
         }
     }
 
@@ -208,70 +222,97 @@ impl CrashWatch {
         receipts.is_ok_and(|receipts| receipts.iter().any(is_own))
     }
 
-    async fn watch(&self, attempt: AttemptId, rivals: Rivals) -> Result<RunGuard<'_>, Error> {
-        let mut guard = self.begin_unwatched().await;
+    /// Only a claimed call has `start_by`. Its claim proves that no other instance makes the attempt.
+    async fn watch(
+        &self,
+        attempt: AttemptId,
+        start_by: Option<Instant>,
+    ) -> Result<Option<RunGuard>, Error> {
+        let (context, mut guard) = (&*self.context, self.begin_unwatched().await);
         let is_own = !lock(&self.own_rows).insert(attempt.clone());
-        let begun = self.store_step(AttemptStep::Begin, &attempt).await?;
-        if is_own || begun == Some(0) {
+        let min_age = start_by.map_or(MIN_AGE.min(context.options.lease), |_| Duration::ZERO);
+        let earlier = record(context, AttemptStep::Begin(min_age), &attempt).await?;
+        if is_own || earlier == EarlierRow::None {
             guard.watched = Some(attempt);
-            return Ok(guard);
+            return Ok(Some(guard));
         }
-        guard.unwatched = None;
-        self.context.connections.return_kept();
-        if begun.is_none() && rivals == Rivals::OtherInstances {
-            lock(&self.own_rows).remove(&attempt);
-            sleep(BUSY_DELAY).await;
-            return Ok(self.begin_unwatched().await);
-        }
-        let (name, id) = (self.context.handlers.names.shown(&attempt.0), attempt.1);
-        let problem = Box::new(Problems::new(&self.context.health));
-        let name = name.trim_start_matches('@');
-        let reason = format!(
-            "message {id} of {name} runs alone, and the other messages of this instance wait, because its process has \
-             crashed or was killed; give a deployment a grace period above `shutdown_deadline`"
-        );
-        problem.set(&format!("runs alone#{id} of {name}"), Some(reason));
-        guard.alone = Some((self.running.write().await, problem));
-        let runs = self.store_step(AttemptStep::BeginAlone, &attempt).await?;
-        guard.runs_alone = runs.unwrap_or_default();
-        warn!(
-            consumer = self.context.handlers.names.shown(&attempt.0),
-            message_id = %attempt.1,
-            "an earlier attempt of this message has not ended, probably because its process crashed; {}",
-            if guard.is_crashing() { "it becomes a dead letter" } else { "it runs alone" }
-        );
-        guard.watched = Some(attempt);
-        Ok(guard)
+        lock(&self.own_rows).remove(&attempt);
+        drop(guard);
+        context.connections.return_kept();
+        let EarlierRow::Left(stored) = earlier else {
+            return Ok(None);
+        };
+        let turn = self.suspects.wait_for_turn(stored);
+        let turn = match start_by {
+            Some(time) => timeout_at(time, turn).await.ok(),
+            None if is_listed(context, &attempt.0, attempt.1).await => None,
+            None => Some(turn.await),
+        };
+        let Some(turn) = turn else {
+            return Ok(None);
+        };
+        let suspect = self.suspects.begin(turn, &attempt, stored).await?;
+        lock(&self.own_rows).insert(attempt.clone());
+        let problems = self.report(&attempt, suspect.runs);
+        Ok(Some(RunGuard {
+            _pass: None,
+            suspect: Some(Box::new((suspect, problems))),
+            watched: Some(attempt),
+        }))
     }
 
-    async fn end_attempt(&self, attempt: &AttemptId) {
-        match self.store_step(AttemptStep::End, attempt).await {
-            Ok(_) => drop(lock(&self.own_rows).remove(attempt)),
-            Err(error) => {
-                self.context
-                    .health
-                    .log(Level::WARN, RECORDING, error_text::of_error(&error))
+    /// One row can also be left by an outage. So only a message that has not survived a run as a suspect degrades the
+    /// health.
+    fn report(&self, (consumer, message_id): &AttemptId, runs: i32) -> Problems {
+        let consumer = self.context.handlers.names.shown(consumer);
+        let (name, problems) = (
+            consumer.trim_start_matches('@'),
+            Problems::new(&self.context.health),
+        );
+        match MAX_RUNS.saturating_sub(runs) + 1 {
+            MAX_RUNS => warn!(
+                consumer,
+                %message_id,
+                "an earlier attempt of this message has not ended, because its process has stopped or lost the \
+                 database; the next one starts alone"
+            ),
+            ..=0 => {}
+            left => {
+                let reason = format!(
+                    "message {message_id} of {name} was running when its process crashed or was killed, and becomes a \
+                     dead letter after {left} more; give a deployment a grace period above `shutdown_deadline`"
+                );
+                problems.set(&format!("suspect#{message_id} of {name}"), Some(reason));
             }
         }
+        problems
     }
 
-    async fn store_step(
-        &self,
-        step: AttemptStep,
-        (consumer, id): &AttemptId,
-    ) -> Result<Option<i32>, Error> {
-        let store = async {
-            let mut transaction = self.context.connections.begin_checked().await?;
-            let (connection, store) = (transaction.connection(), self.context.store());
-            let runs = store
-                .record_attempt(connection, step, consumer, id.as_uuid())
-                .await;
-            let runs = runs.map_err(Error::database(RECORDING))?;
-            transaction.commit().await.map(|()| runs)
+    /// Returns `false` if it should be tried again.
+    async fn end_attempt(&self, attempt: &AttemptId) -> bool {
+        let Err(error) = record(&self.context, AttemptStep::End, attempt).await else {
+            lock(&self.own_rows).remove(attempt);
+            return true;
         };
-        self.context
-            .service
-            .unless_lost(RECORDING, Box::pin(store))
-            .await
+        let text = error_text::of_error(&error);
+        self.context.health.log(Level::WARN, RECORDING, text);
+        !error.is_transient()
     }
+}
+
+/// Commits a step of an attempt.
+pub(super) async fn record(
+    context: &Context,
+    step: AttemptStep,
+    (consumer, id): &AttemptId,
+) -> Result<EarlierRow, Error> {
+    let store = async {
+        let mut transaction = context.connections.begin_checked().await?;
+        let (connection, store) = (transaction.connection(), context.store());
+        let earlier = store.record_attempt(connection, step, consumer, id.as_uuid());
+        let earlier = earlier.await.map_err(Error::database(RECORDING))?;
+        transaction.commit().await.map(|()| earlier)
+    };
+    let service = &context.service;
+    service.unless_lost(RECORDING, Box::pin(store)).await
 }

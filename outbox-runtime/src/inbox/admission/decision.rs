@@ -8,9 +8,9 @@
 //! | at the broker | the instance's lease, or room in its prefetch | `subscription/reader.rs` |
 //! | in the outbox | its own consumer's backlog | `database_broker/separation.rs` |
 //! | in memory | an earlier message of its aggregate | `pipeline/lanes.rs` |
-//! | in memory | a message that runs alone after a crash | `admission/crashes.rs` |
+//! | in memory | a suspect that runs alone after a crash, for some seconds | `admission/suspects.rs` |
 //! | in memory | a quick handler of its event, before its external call | `pipeline/dispatch/order.rs` |
-//! | in memory | a slot of its external call, and its request | `external_calls/direct.rs` |
+//! | in memory | a slot of its external call, and its request | `external_calls/way.rs` |
 //! | in memory | the check of its key, or a commit that it shares | `sharing/` |
 //! | parked | an earlier parked message of its aggregate | `attempt/steps.rs` |
 //! | parked | its retry, another release, or an operator | `parking/decision.rs` |

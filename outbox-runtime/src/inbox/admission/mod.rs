@@ -1,10 +1,14 @@
-//! Lets messages run. `decision.rs` and `circuits.rs` have the rules. This file collects their facts, waits, and gives
-//! out a [`Ticket`].
+//! Lets messages run.
+//!
+//! Many things can stop a message: a pause, an open circuit, a consumer without a free slot, a pool without a free
+//! connection. If each way of running a message checked them itself, some would miss one. So all of them call
+//! [`Admission::admit`], which collects the facts, asks `decision.rs`, waits, and gives out a [`Ticket`].
 
 mod circuits;
 mod crashes;
 mod decision;
 mod reports;
+mod suspects;
 #[cfg(test)]
 mod tests;
 
@@ -44,7 +48,7 @@ pub(crate) struct Ticket<'a> {
     /// `None` if the message is parked.
     pass: Option<Pass<'a>>,
     /// The holder sets it before it runs code of the user.
-    pub(crate) guard: Option<RunGuard<'a>>,
+    pub(crate) guard: Option<RunGuard>,
     permit: Option<Permit>,
 }
 
@@ -136,6 +140,17 @@ impl Admission {
         drop(waiting);
         connections.return_unused();
         None
+    }
+
+    /// Runs a step that holds a consumer's permit for an unknown time. If it takes long, the other consumers get a further
+    /// permit (`limits/slots.rs`).
+    pub(crate) async fn note_if_slow<T>(
+        &self,
+        consumer: &str,
+        step: impl Future<Output = T> + Unpin,
+    ) -> T {
+        let connections = &self.context.connections;
+        self.slots.note_if_slow(connections, consumer, step).await
     }
 
     /// Whether the holder of a permit may have to wait in [`admit`](Self::admit).

@@ -11,11 +11,12 @@ use tokio::time::{Instant, sleep};
 
 use crate::domain::Message;
 use crate::inbox::context::Context;
-use crate::inbox::failure::Failure;
+use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::{KeyedMessage, key_of_parked, reused_key};
+use crate::inbox::running::is_listed;
 use crate::inbox::sharing::{HeldKey, KeysInUse};
-use crate::service::{WriteTransaction, store_read};
+use crate::service::WriteTransaction;
 use crate::store::{Cause, Claim, ClaimResult, Error, TakenMessage};
 
 /// The number of deadlocks of a claim that do not count as a failed attempt.
@@ -165,7 +166,15 @@ pub(super) async fn claim<'a>(
         });
     }
     if let Some(mut transaction) = taken_in {
-        insert(context, &mut transaction, &mut rows, false).await?;
+        if let Err(error) = insert(context, &mut transaction, &mut rows, false).await {
+            drop(transaction);
+            let has_waited = may_have_waited(&error);
+            let mut failure = Failure::from(error);
+            if has_waited && Box::pin(is_running(context, items)).await {
+                failure.cause = FailureCause::RunsElsewhere;
+            }
+            return Err(failure);
+        }
         for row in duplicates(&rows) {
             row.keyed()
                 .report_collision(context, &mut transaction)
@@ -237,17 +246,13 @@ fn may_have_waited(error: &Error) -> bool {
 
 /// Whether an instance has been running the handler of one of the messages for some seconds.
 async fn is_running(context: &Context, items: &[Item<'_>]) -> bool {
-    let running = store_read!(
-        context.service,
-        "reading the running messages",
-        running_messages()
-    );
-    running.iter().flatten().any(|run| {
-        let mut own = items
-            .iter()
-            .filter(|item| item.handler.registration.consumer == run.consumer);
-        own.any(|item| item.message.metadata.message_id == run.message_id)
-    })
+    for item in items {
+        let (consumer, metadata) = (item.handler.registration.consumer, &item.message.metadata);
+        if is_listed(context, consumer, metadata.message_id).await {
+            return true;
+        }
+    }
+    false
 }
 
 /// Sets the results of the rows. Returns whether the next message can use the transaction, because it has only read,

@@ -107,7 +107,9 @@ impl<'a> Attempt<'a> {
         spans::failed(span, failure.name());
         span.in_scope(|| debug!(reason, "attempt failed"));
         // The health reports a replay.
-        if !failure.cause.is_conflict() && !is_replay(reason) {
+        let is_expected =
+            failure.cause.is_conflict() || failure.cause == FailureCause::RunsElsewhere;
+        if !is_expected && !is_replay(reason) {
             let (id, event) = (metadata.message_id, &metadata.event_type);
             let text = format!(
                 "consumer {consumer} failed: {reason} (message {id}, {event}, attempt {attempt})"

@@ -1,3 +1,8 @@
+//! Counts the running handlers of each consumer, and reports slow ones to the health.
+//!
+//! A handler that hangs causes no error until its timeout, which is five minutes by default. So one that has been running for
+//! 30 s degrades the health. If it has set a longer timeout, it does so 30 s after that.
+
 use std::collections::BTreeMap;
 use std::pin::pin;
 use std::sync::Mutex;
@@ -6,14 +11,11 @@ use std::time::Duration;
 use tokio::time::timeout;
 
 use crate::domain::MessageId;
+use crate::handler::USUAL_DURATION;
 use crate::health::HealthHandle;
 use crate::lock::lock;
 use crate::telemetry::metrics::{Metrics, RUNNING_HANDLERS};
 
-/// The duration after which a running handler degrades the health. It follows a longer timeout that the user has set.
-const SLOW_AFTER: Duration = Duration::from_secs(30);
-
-/// Counts the running handlers of each consumer, and reports slow ones to the health.
 pub(super) struct RunningHandlers {
     health: HealthHandle,
     metrics: Metrics,
@@ -52,9 +54,9 @@ impl RunningHandlers {
         };
         self.update(consumer, |count| count.saturating_add(1));
         let mut handler = pin!(handler);
-        let limit = match own_timeout < SLOW_AFTER {
-            true => SLOW_AFTER,
-            false => own_timeout.saturating_add(SLOW_AFTER),
+        let limit = match own_timeout < USUAL_DURATION {
+            true => USUAL_DURATION,
+            false => own_timeout.saturating_add(USUAL_DURATION),
         };
         if let Ok(result) = timeout(limit, handler.as_mut()).await {
             return result;
@@ -121,7 +123,7 @@ mod tests {
             tokio::select! {
                 () = &mut one => {}
                 () = &mut other => {}
-                () = sleep(SLOW_AFTER - Duration::from_secs(1)) => {}
+                () = sleep(USUAL_DURATION - Duration::from_secs(1)) => {}
             }
             assert!(health.get().is_healthy());
             tokio::select! {

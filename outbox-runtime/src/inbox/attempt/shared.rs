@@ -171,14 +171,8 @@ impl LateTransaction<'_> {
                 Ok(stop) = &mut *refusal, if !refusal.is_terminated() => Err(stop),
             }
         });
-        let (connections, consumer) = (
-            &attempts.context.connections,
-            item.handler.registration.consumer,
-        );
-        let both = attempts
-            .admission
-            .slots
-            .note_if_slow(connections, consumer, both);
+        let consumer = item.handler.registration.consumer;
+        let both = attempts.admission.note_if_slow(consumer, both);
         attempts
             .caller
             .limit_time(

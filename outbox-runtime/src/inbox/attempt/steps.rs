@@ -1,5 +1,11 @@
+//! One transaction that inserts the inbox rows of messages, calls their handlers, and commits.
+//!
+//! This file carries the third guarantee. If the key were stored before or after the handler's changes, a crash between the two
+//! would lose the effect or repeat it. In one transaction, a redelivery either finds the key or finds that nothing has happened.
+
 use std::mem;
 use std::panic::AssertUnwindSafe;
+use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -186,9 +192,18 @@ impl Attempts {
     ) -> Result<(), Failure> {
         let expects_duplicates = &self.admission.crashes.expects_duplicates;
         let keys = self.sharing.as_ref().map(|sharing| &sharing.keys);
-        let Some(mut claimed) =
-            claim(&self.context, items, taken_in, keys, expects_duplicates).await?
-        else {
+        // It waits if another instance is running the handler of one of the messages.
+        let claiming = pin!(claim(
+            &self.context,
+            items,
+            taken_in,
+            keys,
+            expects_duplicates
+        ));
+        let consumer = items
+            .first()
+            .map_or("", |one| one.handler.registration.consumer);
+        let Some(mut claimed) = self.admission.note_if_slow(consumer, claiming).await? else {
             return Ok(());
         };
         let mut transaction = claimed.transaction;
@@ -277,7 +292,7 @@ impl Attempts {
         is_batch: bool,
         mut end: End<'_>,
     ) -> Result<(), Failure> {
-        let (connections, progress) = (&self.context.connections, end.progress);
+        let progress = end.progress;
         let mut written = WrittenChanges::default();
         while let Some(call) = calls.pop() {
             let (first, more, spans) = (call.first.0, call.more_rows(), call.group_spans());
@@ -306,10 +321,7 @@ impl Attempts {
                 Ok(Some(transaction))
             });
             let consumer = first.item.handler.registration.consumer;
-            let handle = self
-                .admission
-                .slots
-                .note_if_slow(connections, consumer, handle);
+            let handle = self.admission.note_if_slow(consumer, handle);
             match self
                 .caller
                 .limit_time(

@@ -1,7 +1,10 @@
-//! Keeps the claims of running calls, and releases those that a shutdown has cancelled. See `docs/decisions/jobs.md`.
+//! Keeps the claims of running calls, and releases those that a shutdown has cancelled.
 //!
-//! A call with `repeat` has a short claim, which the instance renews. In fifths of its duration: it is renewed after one,
-//! its request is cancelled after four without a renewal, and another instance can claim the call after five.
+//! A *claim* stops other instances from sending the same call. It usually lasts for twice the call's timeout. After a crash, a job
+//! with a timeout of an hour would then wait for two hours. So a job has a short claim, which its instance renews.
+//!
+//! Of the 25 s of that claim, the instance renews it after 5. If it has not succeeded after 20, it cancels the request. So the
+//! request has ended before another instance can claim the call. `docs/decisions/jobs.md` has the rare cases.
 
 use std::collections::{BTreeSet, HashMap};
 use std::convert::Infallible;
@@ -17,7 +20,7 @@ use tracing::{Level, info};
 
 use super::request::ClaimedCall;
 use crate::error::error_text;
-use crate::handler::{CallRegistration, OnUnknown};
+use crate::handler::CallRegistration;
 use crate::inbox::context::Context;
 use crate::lock::lock;
 use crate::store::{Begin, CallRow, Error, Role, Session, SqlResult};
@@ -68,7 +71,7 @@ impl Claims {
 
     /// How long a new claim is valid.
     pub(super) fn lease(&self, call: &CallRegistration) -> Duration {
-        match call.may_repeat() {
+        match call.is_job() {
             true => call.lease().min(self.duration),
             false => call.lease(),
         }
@@ -94,7 +97,7 @@ impl Claims {
         HeldClaim {
             claims: self,
             row,
-            is_releasable: matches!(call.on_unknown, OnUnknown::Repeat | OnUnknown::Retry(_)),
+            is_releasable: call.continues_after_shutdown(),
             ends,
             _held: self.held.token(),
         }

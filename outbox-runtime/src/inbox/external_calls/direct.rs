@@ -1,5 +1,8 @@
-//! Makes the first request of a delivered message without parking it. The message is parked as soon as it would make
-//! others wait: before its claim if its call has no free slot, and afterwards while its request continues.
+//! Makes the first request of a delivered message without parking it. `way.rs` decides whether a message may do that.
+//!
+//! While the request runs, the message is not acknowledged, so the later events of its aggregate wait, even for other consumers.
+//! A provider can hang for minutes. So the message is parked in the middle of its request as soon as another one waits behind
+//! it, and after a second at the latest. The request continues, and its result is stored as for any parked message.
 
 use std::collections::BTreeMap;
 use std::pin::pin;
@@ -15,15 +18,18 @@ use tracing::debug;
 
 use super::request::{ClaimedCall, PendingCall};
 use super::steps::ExternalCalls;
-use crate::broker::group::Audience;
+use super::way::{Facts, Reason, Slot, Way, choose};
+use crate::broker::audience::Audience;
 use crate::domain::{Message, Metadata};
 use crate::error::error_text;
 use crate::fault::Point;
+use crate::handler::CallRegistration;
 use crate::inbox::admission::{Ticket, Work};
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
 use crate::service::fault_point;
 use crate::store::{DueLane, Error, MessageToPark, ParkResult, TakenMessage};
+use crate::telemetry::metrics::CALL_MESSAGES;
 
 /// A provider is slow if its last request took longer. It is also the interval in which waiting messages check that.
 const SLOW: Duration = Duration::from_millis(20);
@@ -35,6 +41,7 @@ pub(crate) struct Delivered {
     pub(crate) handler: Handler,
     pub(crate) message: Message,
     pub(crate) audience: Option<Arc<Audience>>,
+    pub(crate) withdrawn: CancellationToken,
     /// Whether a later message waits in its lane.
     pub(crate) has_follower: Box<dyn Fn() -> bool + Send + Sync>,
     /// Dropping it means [`Direct::Declined`].
@@ -87,67 +94,113 @@ impl DirectLimits {
 }
 
 impl ExternalCalls {
-    /// Whether [`make_direct`](Self::make_direct) can take a message. After a crash, all are parked, so that one that
-    /// causes crashes is found.
-    pub(crate) fn can_be_direct(&self, handler: Handler, metadata: &Metadata) -> bool {
-        self.plain_call(handler, metadata).is_some()
-            && !self.context.options.has_test_broker
-            && !self.attempts.admission.crashes.is_watching()
+    /// Whether a message can be direct if it gets a slot in time. Otherwise, it is counted as parked.
+    pub(crate) fn may_be_direct(&self, handler: Handler, metadata: &Metadata) -> bool {
+        let Some(call) = handler.registration.after else {
+            return false;
+        };
+        let Way::Parked(reason) = choose(self.facts(handler, call, metadata)) else {
+            return true;
+        };
+        self.count(call, reason.label());
+        false
+    }
+
+    fn facts(&self, handler: Handler, call: &CallRegistration, metadata: &Metadata) -> Facts {
+        let (context, attempts) = (&self.context, &self.attempts);
+        Facts {
+            can_claim_directly: context.service.database.has_atomic_operations
+                && !context.options.has_test_broker,
+            has_rate_limit: call.spacing.is_some(),
+            needs_precheck: attempts.prechecks.are_needed(handler, metadata),
+            is_watching: attempts.admission.crashes.is_watching(),
+            slot: Slot::Unasked,
+        }
+    }
+
+    fn count(&self, call: &CallRegistration, way: &str) {
+        let labels = [("call", call.name), ("way", way)];
+        self.context
+            .service
+            .metrics()
+            .add(&CALL_MESSAGES, &labels, 1);
     }
 
     /// It must have a task of its own, because it continues after its reply.
     pub(crate) async fn make_direct(&self, delivered: Delivered) -> Option<()> {
-        let (handler, audience) = (delivered.handler, delivered.audience.as_deref());
+        let (handler, call) = (delivered.handler, delivered.handler.registration.after?);
+        let waiting = self.wait_for_slot(&delivered, call);
+        let admitted = delivered.withdrawn.run_until_cancelled(waiting).await?;
+        let count_parked = |reason: Reason| self.count(call, reason.label());
+        let (ticket, room) = admitted.map_err(count_parked).ok()?;
         let taken = TakenMessage::untried(0, delivered.message);
-        let pending = self.first_call(handler, &taken).await?;
-        let ticket = self.wait_for_slot(&pending, audience).await?;
-        let delivery = HeldDelivery {
-            has_follower: delivered.has_follower,
-            reply: delivered.reply,
-            _room: self.limits.room.try_acquire().ok()?,
+        // The key is computed by code of the user.
+        let guard = self.attempts.admission.crashes.begin_unwatched().await;
+        let pending = PendingCall {
+            call,
+            handler,
+            taken: &taken,
+            idempotency_key: handler.key(&taken.message).ok()?,
+            replacement: None,
         };
+        drop(guard);
         let lane = DueLane {
             consumer: handler.registration.consumer.to_owned(),
             lane: taken.message.metadata.lane(),
             ..DueLane::default()
         };
-        let (group, lease) = (
-            &self.context.handlers.group,
-            self.claims.lease(pending.call),
-        );
-        let claimed = self.new_calls.claim(group, &lane, &pending, lease).await?;
+        let claimed = self.claim_new(&lane, &pending).await;
+        let claimed = claimed.ok_or(Reason::NotNew).map_err(count_parked).ok()?;
+        self.count(call, "direct");
+        let delivery = HeldDelivery {
+            has_follower: delivered.has_follower,
+            reply: delivered.reply,
+            _room: room,
+        };
         self.send(&lane, pending, claimed, ticket, Some(delivery))
             .await;
         Some(())
     }
 
-    /// Waits only for a fast provider, or if no other handler can be behind the message.
+    /// Waits for a slot of the call for as long as [`choose`] allows it.
     async fn wait_for_slot(
         &self,
-        pending: &PendingCall<'_>,
-        audience: Option<&Audience>,
-    ) -> Option<Ticket<'_>> {
-        let (admission, name) = (&self.attempts.admission, pending.call.name);
-        let (consumer, start) = (pending.handler.registration.consumer, Instant::now());
-        let is_alone = || {
-            audience.and_then(Audience::behind).is_some()
-                && self.context.consumers().event_types_of(consumer).len() == 1
-        };
-        let is_slow = self.limits.is_slow.get(name)?;
-        let mut admit = pin!(admission.admit(consumer, Some(name), Work::Ordinary, None));
-        let mut ticket = admit.as_mut().now_or_never();
-        while ticket.is_none() {
-            let is_long = is_slow.load(Ordering::Relaxed) || start.elapsed() >= self.limits.hold;
-            ticket = match is_long {
-                false => timeout(SLOW, admit.as_mut()).await.ok(),
-                true if is_alone() => Some(admit.as_mut().await),
-                true => return None,
+        delivered: &Delivered,
+        call: &'static CallRegistration,
+    ) -> Result<(Ticket<'_>, SemaphorePermit<'_>), Reason> {
+        let (admission, limits, start) = (&self.attempts.admission, &self.limits, Instant::now());
+        let (handler, consumer) = (delivered.handler, delivered.handler.registration.consumer);
+        let behind = delivered.audience.as_deref().and_then(Audience::behind);
+        let delays_others = behind.is_none_or(|all| {
+            all.len() > 1 || self.context.consumers().event_types_of(consumer).len() > 1
+        });
+        let is_slow =
+            || (limits.is_slow.get(call.name)).is_some_and(|it| it.load(Ordering::Relaxed));
+        let mut admit = pin!(admission.admit(consumer, Some(call.name), Work::Ordinary, None));
+        let mut admitted = admit.as_mut().now_or_never();
+        loop {
+            let room = admitted
+                .as_ref()
+                .and_then(|_| limits.room.try_acquire().ok());
+            let slot = match &admitted {
+                Some(ticket) => Slot::Admitted {
+                    may_run: ticket.as_ref().is_some_and(Ticket::may_run)
+                        && !admission.would_park(consumer),
+                    has_room: room.is_some(),
+                },
+                None => Slot::Busy {
+                    takes_long: is_slow() || start.elapsed() >= limits.hold,
+                    delays_others,
+                },
+            };
+            let facts = self.facts(handler, call, &delivered.message.metadata);
+            admitted = match choose(Facts { slot, ..facts }) {
+                Way::Direct => return admitted.flatten().zip(room).ok_or(Reason::NoRoom),
+                Way::Parked(reason) => return Err(reason),
+                Way::Wait if delays_others => timeout(SLOW, admit.as_mut()).await.ok(),
+                Way::Wait => Some(admit.as_mut().await),
             };
         }
-        // No request starts while its handler could not run.
-        let is_wanted =
-            !admission.would_park(consumer) && !audience.is_some_and(Audience::is_withdrawn);
-        ticket?.filter(|ticket| is_wanted && ticket.may_run())
     }
 
     /// Runs beside a request until that has `ended`. Returns the id of its message if it has parked that.

@@ -1,4 +1,7 @@
-//! Reports the calls without an answer, and ends those with `repeat` whose messages were discarded.
+//! Reports the calls without an answer, and ends the jobs whose messages were discarded.
+//!
+//! A call with an unknown result can outlive its message, so the counts of parked messages don't show it. An operator must
+//! settle it, unless it is a job (`handler/job.rs`).
 
 use std::time::Duration;
 
@@ -61,7 +64,7 @@ impl UnsettledCalls {
             let is_on_time = |row: &CallRow| {
                 let is_running = row.state == CallState::Running
                     && (row.attempts > 1 || row.age <= call.timeout);
-                row.last_cause.is_none() && (is_running || call.may_repeat())
+                row.last_cause.is_none() && (is_running || call.is_job())
             };
             let late = rows()
                 .filter(|row| !is_on_time(row))
@@ -90,15 +93,15 @@ async fn read(context: &Context, after: i64) -> Result<Vec<CallRow>, Error> {
 
 /// Only the program with a call knows that it may be repeated. So this also follows the discards of other releases.
 async fn end_discarded(context: &Context, calls: &[CallRow]) -> Result<(), Error> {
-    let may_repeat = |name: &str| {
+    let is_job = |name: &str| {
         context
             .handlers
             .calls()
-            .any(|call| call.name == name && call.may_repeat())
+            .any(|call| call.name == name && call.is_job())
     };
     let unknown = calls
         .iter()
-        .filter(|row| row.state == CallState::Unknown && may_repeat(&row.name));
+        .filter(|row| row.state == CallState::Unknown && is_job(&row.name));
     let mut ids = Vec::from_iter(unknown.map(|row| row.id));
     if ids.is_empty() {
         return Ok(());

@@ -1,9 +1,18 @@
-//! The external calls that handlers need before they run. `pipeline/` and `retry/` start them.
+//! The external calls that handlers need before they run, such as a payment or a mail.
 //!
-//! `steps.rs` makes a request and stores its result, and `request.rs` runs the user's function. First requests have one
-//! statement for many (`new_calls.rs`), and need no parked message (`direct.rs`). Other claims have a transaction
-//! (`locked.rs`). `claims.rs` renews and releases claims, `rate/` has the rate limits, and `health.rs` reports calls
-//! without an answer.
+//! A call can't be part of the handler's transaction, because a rollback does not undo it. So it has its own row in
+//! `inbox_call`, and the handler runs afterwards, with the stored answer.
+//!
+//! | file | job |
+//! |---|---|
+//! | `way.rs` | chooses whether a delivered message makes its call directly, or is parked first |
+//! | `direct.rs` | the direct way, which `pipeline/` starts |
+//! | `steps.rs` | the parked way, which `retry/` starts, and the steps from the claim on, which both ways share |
+//! | `new_calls.rs`, `locked.rs` | the statements of these steps: shared ones for first requests, and transactions for all cases |
+//! | `request.rs` | runs the user's function |
+//! | `claims.rs` | renews and releases claims |
+//! | `rate/` | rate limits |
+//! | `health.rs` | reports calls without an answer |
 
 mod claims;
 mod direct;
@@ -15,6 +24,7 @@ mod new_calls;
 mod rate;
 mod request;
 mod steps;
+mod way;
 
 pub(super) use self::claims::Claims;
 pub(super) use self::direct::{Delivered, Direct};
@@ -22,4 +32,4 @@ pub(super) use self::health::UnsettledCalls;
 pub(super) use self::new_calls::REMOVING;
 pub(super) use self::rate::TurnTask;
 pub(super) use self::request::PendingCall;
-pub(super) use self::steps::{ExternalCalls, FirstRequest};
+pub(super) use self::steps::{ExternalCalls, Sent};

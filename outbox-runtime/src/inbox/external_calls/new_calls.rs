@@ -1,7 +1,8 @@
-//! The steps of an external call in the usual case: the first request for a message that has not failed.
+//! The claim and the answer of a first request, in statements that many messages share.
 //!
-//! Messages that wait for the same step have one statement. It skips locked rows and runs no code of the user. A message
-//! that it leaves out, or whose statement fails, is parked and does the step in a transaction, which covers all cases.
+//! With a transaction for each step, a mail would cost four commits, and those limit the throughput. So on PostgreSQL, the
+//! messages that wait for the same step have one statement. That statement covers only the usual case, skips locked rows and
+//! runs no code of the user. A message that it leaves out takes the step in a transaction of its own (`locked.rs`).
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -11,20 +12,16 @@ use tokio::time::Instant;
 use super::request::{CLAIMING, ClaimedCall, PendingCall, STORING};
 use crate::inbox::combined_step::CombinedStep;
 use crate::inbox::keys::KeyedMessage;
-use crate::service::{Service, store_read, store_write};
-use crate::store::{
-    CallRow, CallState, DueLane, Error, NewAnswer, NewCall, PeekedMessage, first_call_key,
-};
+use crate::service::{Service, store_write};
+use crate::store::{CallRow, CallState, DueLane, Error, NewAnswer, NewCall, first_call_key};
 
-/// Maximum time for which an empty lane waits for others, during a backlog.
+/// Maximum time for which an empty lane waits for others.
 const REMOVAL_DELAY: Duration = Duration::from_millis(100);
 
-const READING: &str = "reading parked messages";
 pub(crate) const REMOVING: &str = "removing a lane of parked messages";
 
 pub(crate) struct NewCalls {
     service: Service,
-    reads: CombinedStep<DueLane, PeekedMessage>,
     claims: CombinedStep<NewCall, (i64, Instant)>,
     answers: CombinedStep<NewAnswer, bool>,
     removals: CombinedStep<DueLane, ()>,
@@ -34,22 +31,10 @@ impl NewCalls {
     pub(super) fn new(service: &Service) -> Self {
         Self {
             service: service.clone(),
-            reads: CombinedStep::new(),
             claims: CombinedStep::new(),
             answers: CombinedStep::new(),
             removals: CombinedStep::new(),
         }
-    }
-
-    /// Reads the first message of a lane, if it is due and has neither a failed attempt nor a call.
-    pub(super) async fn peek(&self, lane: &DueLane) -> Option<PeekedMessage> {
-        let service = &self.service;
-        let read = |lanes: Vec<_>| {
-            service.unless_lost(READING, async move {
-                store_read!(service, READING, peek_messages(&lanes))
-            })
-        };
-        self.reads.run(lane.clone(), Duration::ZERO, read).await
     }
 
     /// Adds and claims the call of a message, and commits.
@@ -118,15 +103,10 @@ impl NewCalls {
     }
 
     /// Removes a lane if it is empty. Returns whether it is certainly gone.
-    pub(crate) async fn remove_lane(&self, lane: &DueLane, has_backlog: bool) -> bool {
-        let linger = if has_backlog {
-            REMOVAL_DELAY
-        } else {
-            Duration::ZERO
-        };
+    pub(crate) async fn remove_lane(&self, lane: &DueLane) -> bool {
         let remove = |lanes| self.service.unless_lost(REMOVING, self.remove_all(lanes));
         self.removals
-            .run(lane.clone(), linger, remove)
+            .run(lane.clone(), REMOVAL_DELAY, remove)
             .await
             .is_some()
     }

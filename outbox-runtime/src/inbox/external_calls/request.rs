@@ -1,3 +1,8 @@
+//! Runs the user's function of an external call, and finds out whether it may have had its effect.
+//!
+//! An error does not mean that nothing has happened: after a timeout or a panic, the provider may still charge the card. So
+//! a request counts as not sent only if the function says so, or was never called.
+
 use std::panic::AssertUnwindSafe;
 use std::time::Duration;
 
@@ -77,7 +82,7 @@ impl PendingCall<'_> {
             }
         };
         let result = result.map_err(|mut failed| {
-            failed.failure.repeats_effect = failed.may_be_sent && self.call.may_repeat();
+            failed.failure.repeats_effect = failed.may_be_sent && self.call.is_job();
             failed
         });
         let outcome = match &result {

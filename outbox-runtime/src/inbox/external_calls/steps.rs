@@ -1,16 +1,20 @@
-//! Makes the external call of a message. Each step is one commit:
+//! Makes the external call of a message.
+//!
+//! If the runtime simply called the provider and then stored the answer, a crash between the two would leave no trace, and the
+//! redelivery would charge again. So the call is *claimed* first: a row says that it may have been sent. Each step is one commit:
 //!
 //! | step | after a crash here |
 //! |---|---|
-//! | 1. Park the message (`pipeline/dispatch.rs`), unless `direct.rs` takes it. | The call was not sent. |
-//! | 2. The claim stores the key and a lease. | The result is unknown: `on_unknown` applies. |
-//! | 3. [`request`](PendingCall::request) runs without a connection. Its result is stored. | The handler runs. |
+//! | 1. Park the message, unless its way is direct (`way.rs`). | The call was not sent. |
+//! | 2. Claim the call, which stores its key for the provider. | The result is unknown, so `on_unknown` applies. |
+//! | 3. Send the request, without a connection to the database. Store its result. | The handler runs. |
 //! | 4. Run the handler. An empty one is part of step 3. | The message is a duplicate. |
 //!
-//! During the lease, a parked message is not due, and a redelivered one is parked. So any instance continues after a
+//! While the claim lasts, a parked message is not due, and a redelivered one is parked. So any instance continues after a
 //! crash, as with other retries.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use futures_util::future::join;
 use tokio::time::sleep;
@@ -22,9 +26,8 @@ use super::direct::{Direct, DirectLimits, HeldDelivery};
 use super::new_calls::NewCalls;
 use super::rate::RateLimits;
 use super::request::{CLAIMING, ClaimedCall, FailedRequest, PendingCall, STORING};
-use crate::domain::Metadata;
 use crate::error::error_text;
-use crate::handler::{CallRegistration, HandlerError, Lookup, OnUnknown};
+use crate::handler::{HandlerError, Lookup, OnUnknown};
 use crate::inbox::admission::{RunGuard, Ticket, Work};
 use crate::inbox::attempt::Attempts;
 use crate::inbox::context::Context;
@@ -35,6 +38,9 @@ use crate::inbox::prechecks::Verdict;
 use crate::service::WriteTransaction;
 use crate::store::{DueLane, Error, NewAnswer, TakenMessage};
 use crate::unit_of_work::retry;
+
+/// A suspect waits this long with its claim and its slot. Afterwards, another instance gets the chance to run it.
+const MAX_WAIT_FOR_SUSPECTS: Duration = Duration::from_secs(60);
 
 const WITHOUT_CALL: &str = "another release has started an external call for this message, but the handler of this \
                             release has no `after`; deploy a release with the call, or discard the message";
@@ -50,28 +56,15 @@ pub(crate) struct ExternalCalls {
 }
 
 /// The stored result of a request.
-pub(super) enum Sent {
+pub(crate) enum Sent {
     /// The message is handled.
     Finished,
     /// Its handler can run with this answer.
     Answered(String),
     /// The provider has responded. The call's row shows what follows.
     Responded,
+    /// No request was sent, or it has failed.
     Failed,
-}
-
-/// The result of [`ExternalCalls::make_new`].
-pub(crate) enum FirstRequest {
-    /// The handler can run, unless the message is finished.
-    Answered {
-        call: &'static str,
-        is_last: bool,
-        is_finished: bool,
-    },
-    /// It was not admitted, or has failed.
-    Stopped,
-    /// Another instance was faster.
-    Busy,
 }
 
 impl ExternalCalls {
@@ -127,111 +120,46 @@ impl ExternalCalls {
         }))
     }
 
-    /// Whether the first message of a lane probably needs [`make_new`](Self::make_new).
-    pub(crate) fn expects_new(&self, lane: &DueLane) -> bool {
-        let handler = self.context.handlers.of_lane(lane);
-        self.context.service.database.has_atomic_operations
-            && lane.is_untried
-            && !lane.has_answer
-            && handler
-                .and_then(|one| one.registration.after)
-                .is_some_and(|call| call.spacing.is_none())
-    }
-
-    /// Returns the call of a message, if its first request can share its statements.
-    pub(super) fn plain_call(
-        &self,
-        handler: Handler,
-        metadata: &Metadata,
-    ) -> Option<&'static CallRegistration> {
-        let is_plain = self.context.service.database.has_atomic_operations
-            && !self.attempts.prechecks.are_needed(handler, metadata);
-        (handler.registration.after).filter(|call| is_plain && call.spacing.is_none())
-    }
-
-    /// Computes the key of a message for its first request.
-    pub(super) async fn first_call<'a>(
-        &self,
-        handler: Handler,
-        taken: &'a TakenMessage,
-    ) -> Option<PendingCall<'a>> {
-        let call = self.plain_call(handler, &taken.message.metadata)?;
-        let _guard = self.attempts.admission.crashes.begin_unwatched().await;
-        Some(PendingCall {
-            call,
-            handler,
-            taken,
-            idempotency_key: handler.key(&taken.message).ok()?,
-            replacement: None,
-        })
-    }
-
-    /// Makes the first request for the first message of a lane. Returns `None`, without a request, if the message must
-    /// be taken to find its next step.
-    pub(crate) async fn make_new(&self, lane: &DueLane) -> Option<FirstRequest> {
-        let (admission, handlers) = (&self.attempts.admission, &self.context.handlers);
-        let peeked = self.new_calls.peek(lane).await?;
-        let (taken, metadata) = (&*peeked.first, &peeked.first.message.metadata);
-        let handler = handlers.find(&lane.consumer, metadata)?;
-        let call = self.plain_call(handler, metadata)?;
-        // No request starts while its handler could not run.
-        let ticket = admission.admit(&lane.consumer, None, Work::Ordinary, None);
-        drop(ticket.await.filter(Ticket::may_run)?);
-        let pending = self.first_call(handler, taken).await?;
-        let ticket = admission.admit(&lane.consumer, Some(call.name), Work::Ordinary, None);
-        let Some(ticket) = ticket.await.filter(Ticket::may_run) else {
-            return Some(FirstRequest::Stopped);
-        };
-        let lease = self.claims.lease(call);
-        let Some(claimed) = self
-            .new_calls
-            .claim(&handlers.group, lane, &pending, lease)
-            .await
-        else {
-            drop(ticket);
-            // Instances find the same lanes, so this is frequent, and must not cost a transaction.
-            return self
-                .new_calls
-                .peek(lane)
-                .await
-                .is_none()
-                .then_some(FirstRequest::Busy);
-        };
-        Some(
-            match self.send(lane, pending, claimed, ticket, None).await {
-                Sent::Failed => FirstRequest::Stopped,
-                sent => FirstRequest::Answered {
-                    call: call.name,
-                    is_last: peeked.is_last,
-                    is_finished: matches!(sent, Sent::Finished),
-                },
-            },
-        )
-    }
-
-    /// Makes one request and stores its result. Returns whether the provider has responded, so that the message can
-    /// continue at once.
-    pub(crate) async fn make(
+    /// Claims the call of a parked message, makes one request and stores its result.
+    pub(crate) async fn make_parked(
         &self,
         lane: &DueLane,
         pending: PendingCall<'_>,
         work: Work,
-    ) -> Result<bool, Error> {
-        let (service, name) = (&self.context.service, pending.call.name);
+    ) -> Result<Sent, Error> {
+        let (context, call, taken) = (&self.context, pending.call, pending.taken);
         let admission = &self.attempts.admission;
-        let ticket = admission
-            .admit(&lane.consumer, Some(name), work, None)
-            .await;
-        let Some(ticket) = ticket.filter(Ticket::may_run) else {
-            return Ok(false);
+        let ticket = admission.admit(&lane.consumer, Some(call.name), work, None);
+        let Some(ticket) = ticket.await.filter(Ticket::may_run) else {
+            return Ok(Sent::Failed);
         };
-        // With a stricter isolation level, two instances can conflict.
-        let claim = retry(|| self.claim_call(lane, &pending));
-        let Some(claimed) = service.unless_lost(CLAIMING, claim).await? else {
-            return Ok(false);
-        };
-        let sent = self.send(lane, pending, claimed, ticket, None).await;
-        Ok(!matches!(sent, Sent::Failed))
+        let is_first = taken.call_id.is_none() && taken.attempts == 0;
+        let mut claimed = None;
+        if is_first && call.spacing.is_none() && context.service.database.has_atomic_operations {
+            claimed = self.claim_new(lane, &pending).await;
+        }
+        if claimed.is_none() {
+            // With a stricter isolation level, two instances can conflict.
+            let claim = retry(|| self.claim_call(lane, &pending));
+            claimed = context.service.unless_lost(CLAIMING, claim).await?;
+        }
+        Ok(match claimed {
+            Some(claimed) => self.send(lane, pending, claimed, ticket, None).await,
+            None => Sent::Failed,
+        })
+    }
+
+    /// Tries the statement that the claims of first requests share.
+    pub(super) async fn claim_new(
+        &self,
+        lane: &DueLane,
+        pending: &PendingCall<'_>,
+    ) -> Option<ClaimedCall> {
+        let (group, lease) = (
+            &self.context.handlers.group,
+            self.claims.lease(pending.call),
+        );
+        self.new_calls.claim(group, lane, pending, lease).await
     }
 
     /// Makes the request of a claimed call. Its ticket lasts until the result is stored, so a crash leaves at most the
@@ -246,20 +174,22 @@ impl ExternalCalls {
     ) -> Sent {
         let context = &self.context;
         let mut held = self.claims.hold(pending.call, &claimed);
+        let Some(guard) = self.begin_request(&pending, &claimed).await.transpose() else {
+            // Another suspect is running. This is no failed attempt: the call is repeated when its claim has ended.
+            return Sent::Failed;
+        };
         let ended = CancellationToken::new();
         let request = async {
             let _ended = ended.drop_guard_ref();
-            ticket.guard = Some(match self.begin_request(&pending, &claimed).await {
-                Ok(guard) => guard,
-                Err(error) => return Err(FailedRequest::not_sent(error.into())),
-            });
+            ticket.guard = Some(guard.map_err(|error| FailedRequest::not_sent(error.into()))?);
             // The guard must last until the dead letter is stored.
             if ticket.is_crashing() {
                 return Err(FailedRequest::not_sent(ticket.crashed()));
             }
             let result = pending.request(context, &ticket, &claimed, &held).await;
-            // Building a failure event can crash too.
-            if result.is_ok() || pending.handler.registration.failure_event().is_none() {
+            // The guard ends before the result is stored, because another instance can retry the call from then on. Only a
+            // dead letter keeps it, because building its failure event can crash too.
+            if !Box::pin(self.is_dead(lane, &pending, result.as_ref().err())).await {
                 ticket.end_guard().await;
             }
             result
@@ -306,6 +236,22 @@ impl ExternalCalls {
             });
         }
         sent
+    }
+
+    async fn is_dead(
+        &self,
+        lane: &DueLane,
+        pending: &PendingCall<'_>,
+        failed: Option<&FailedRequest>,
+    ) -> bool {
+        let Some(FailedRequest { failure, .. }) = failed else {
+            return false;
+        };
+        let retry = self
+            .attempts
+            .parking
+            .failed_retry(lane, pending.taken, failure);
+        retry.await.failure.retry_after.is_none()
     }
 
     /// Only this task knows the result, so it tries until the shutdown deadline.
@@ -386,23 +332,23 @@ impl ExternalCalls {
         }
     }
 
-    /// Waits until a request may run.
+    /// Waits until a request may run. Returns `None` if it is suspected of a crash, and must wait for too long.
     async fn begin_request(
         &self,
         pending: &PendingCall<'_>,
         claimed: &ClaimedCall,
-    ) -> Result<RunGuard<'_>, Error> {
-        let (name, id) = (pending.call.name, pending.taken.message.metadata.message_id);
-        // A repetition comes after the call's lease, when other signs of a crash are gone.
-        let function = match (claimed.row.attempts, pending.call.on_unknown) {
-            (..=1, _) => return Ok(self.attempts.admission.crashes.begin_unwatched().await),
-            (_, OnUnknown::Ask(_)) if claimed.was_unknown => format!("@ask {name}"),
-            _ => format!("@call {name}"),
+    ) -> Result<Option<RunGuard>, Error> {
+        let (call, crashes) = (pending.call, &self.attempts.admission.crashes);
+        // Each repetition is watched, because it comes after the end of a claim, when other signs of a crash are gone.
+        if claimed.row.attempts <= 1 && !crashes.watches_first_requests() {
+            return Ok(Some(crashes.begin_unwatched().await));
+        }
+        let function = match call.on_unknown {
+            OnUnknown::Ask(_) if claimed.was_unknown => format!("@ask {}", call.name),
+            _ => format!("@call {}", call.name),
         };
-        self.attempts
-            .admission
-            .crashes
-            .begin_exclusive((function, id))
-            .await
+        let attempt = (function, pending.taken.message.metadata.message_id);
+        let start_by = claimed.claimed_at + call.timeout.min(MAX_WAIT_FOR_SUSPECTS * 2) / 2;
+        crashes.begin_claimed(attempt, start_by).await
     }
 }

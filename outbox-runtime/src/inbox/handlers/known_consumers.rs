@@ -2,7 +2,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tokio_util::sync::CancellationToken;
 
-use crate::database_broker::Histories;
+use crate::broker::audience::Histories;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::store::{ConsumerList, ConsumerNames, HandlerKey};
 

@@ -46,8 +46,8 @@ pub(crate) struct Slots {
     ended: AtomicUsize,
     /// The value of `ended` when the consumer was last found to be stalled. It is stalled until another handler ends.
     stalled_at: AtomicUsize,
-    /// Only the message of a backlog that holds it waits for a permit. So those of other consumers wait behind few.
-    pub(crate) backlog: Mutex<()>,
+    /// In a backlog of the consumer, only the message that holds this lock queues for a permit.
+    pub(crate) next_of_backlog: Mutex<()>,
     recovered: Arc<Notify>,
 }
 
@@ -76,7 +76,7 @@ impl AllSlots {
             stalled_after,
             ended: AtomicUsize::new(0),
             stalled_at: AtomicUsize::new(usize::MAX),
-            backlog: Mutex::default(),
+            next_of_backlog: Mutex::default(),
             recovered: Arc::clone(&recovered),
         };
         let named = consumers.iter().filter(|consumer| !consumer.is_empty());

@@ -42,14 +42,9 @@ impl DeadLetter<'_> {
         self.call.is_some_and(|row| row.state == CallState::Unknown)
     }
 
-    /// Whether its call has an unknown result, and may be repeated.
+    /// Whether its call is a job with an unknown result.
     fn may_repeat(&self, handler: Handler) -> bool {
-        self.has_unknown_result()
-            && self.failure.raises_event
-            && handler
-                .registration
-                .after
-                .is_some_and(|call| call.may_repeat())
+        self.has_unknown_result() && self.failure.raises_event && handler.registration.follows_job()
     }
 }
 

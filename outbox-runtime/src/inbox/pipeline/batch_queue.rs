@@ -115,10 +115,13 @@ impl BatchQueue {
             drop(worker);
             return None;
         }
-        let room = batching
-            .budget
-            .take(batching.size(self.consumer).min(lanes.len()));
-        let batch = lanes.drain(..room.messages).map(|one| one.lane).collect();
+        // Withdrawn messages don't run, so they need no room. With small batches, each would wait for another ticket.
+        let is_withdrawn = |one: &&Waiting| one.lane.current.is_withdrawn();
+        let withdrawn = lanes.iter().take_while(is_withdrawn).count();
+        let size = batching.size(self.consumer).min(lanes.len() - withdrawn);
+        let room = batching.budget.take(size);
+        let batch = lanes.drain(..withdrawn + room.messages);
+        let batch = batch.map(|one| one.lane).collect();
         let started_at = Instant::now();
         lock(&self.running).push(started_at);
         Some((

@@ -1,8 +1,13 @@
-//! Lets each recipient either handle or park a delivered message. `order.rs` decides who comes next.
+//! Lets each recipient of a delivered message either handle it or park it.
+//!
+//! The broker has one acknowledgement for the message, but several consumers receive it. If a failure of one left it
+//! unacknowledged, the later events of its aggregate would wait for all of them. So a consumer that can't handle the message
+//! now parks it, and its retry is independent of the broker. `order.rs` decides which recipient comes next.
 
 mod order;
 
 use std::collections::VecDeque;
+use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -26,6 +31,9 @@ use crate::inbox::sharing::{Checked, Sharing};
 use crate::store::{Error, MessageToPark, ParkResult, own_lane};
 use crate::task::Runner;
 
+/// The interval in which a redelivered message checks whether its long handler has ended.
+const RUNNING_CHECK: Duration = Duration::from_millis(200);
+
 pub(super) struct Dispatch<'a> {
     pub(super) attempts: &'a Attempts,
     pub(super) received: &'a ReceivedMessage,
@@ -39,6 +47,8 @@ pub(super) struct Pending {
     recipient: Recipient,
     earlier: EarlierAttempts,
     not_before: Option<Instant>,
+    /// Whether it tries its external call without parking the message.
+    is_direct: bool,
     /// The answer to its external call.
     answer: Option<String>,
     /// Whether a shared commit has failed to park it.
@@ -63,6 +73,7 @@ impl Pending {
             recipient,
             earlier,
             not_before: None,
+            is_direct: false,
             answer: None,
             parks_alone: false,
         };
@@ -71,26 +82,27 @@ impl Pending {
 }
 
 impl<'a> Dispatch<'a> {
-    /// Returns the handler of a recipient whose external call needs no parked message.
-    fn direct(&self, pending: &Pending) -> Option<Handler> {
-        let (&Recipient::Own(handler), Work::BeforeCall) =
-            (&pending.recipient, self.work(pending).1)
-        else {
-            return None;
-        };
-        let can_be_direct = self
-            .calls
-            .can_be_direct(handler, &self.received.message.metadata);
-        can_be_direct.then_some(handler)
+    /// Lets `external_calls/way.rs` decide for each recipient that needs a call.
+    fn choose_ways(&self, all: &mut VecDeque<Pending>) {
+        for pending in all {
+            if let (&Recipient::Own(handler), Work::BeforeCall) =
+                (&pending.recipient, self.work(pending).1)
+            {
+                let metadata = &self.received.message.metadata;
+                pending.is_direct = self.calls.may_be_direct(handler, metadata);
+            }
+        }
     }
 
+    /// Makes the call of a recipient and runs its handler, or parks the message for it.
     async fn call(&self, mut pending: Pending) -> Option<()> {
-        if let Some(handler) = self.direct(&pending) {
+        if let (&Recipient::Own(handler), true) = (&pending.recipient, pending.is_direct) {
             let (calls, (reply, next)) = (Arc::clone(self.calls), oneshot::channel());
             let delivered = Delivered {
                 handler,
                 message: self.received.message.clone(),
                 audience: self.received.audience.clone(),
+                withdrawn: self.received.withdrawn.clone(),
                 has_follower: Box::new(self.lanes.has_follower(self.received)),
                 reply,
             };
@@ -101,7 +113,7 @@ impl<'a> Dispatch<'a> {
             self.attempts
                 .context
                 .load
-                .add(handler.registration.consumer, since);
+                .add(handler.registration.consumer, since, 1);
             match next {
                 Direct::Finished => return Some(()),
                 Direct::Answered(answer) => pending.answer = Some(answer),
@@ -122,6 +134,7 @@ impl<'a> Dispatch<'a> {
         let (context, admission) = (&self.attempts.context, &self.attempts.admission);
         let metadata = &self.received.message.metadata;
         let (mut failures, mut problem) = (0, None);
+        let withdrawn = &self.received.withdrawn;
         while let Some(mut next) = self.take_next(&mut pending) {
             if let Some(at) = next.not_before.take() {
                 permit = None;
@@ -130,6 +143,13 @@ impl<'a> Dispatch<'a> {
                 }
             }
             let (consumer, work) = self.work(&next);
+            let long_runs = &context.service.long_runs;
+            if long_runs.has_handler(consumer, metadata.message_id) && !withdrawn.is_cancelled() {
+                // A withdrawn delivery of this message is still running. Waiting for its key would take a connection.
+                next.not_before = Some(Instant::now() + RUNNING_CHECK);
+                pending.push_back(next);
+                continue;
+            }
             let mut checked = None;
             if let (&Recipient::Own(handler), Work::Ordinary) = (&next.recipient, work)
                 && let Some(sharing) = self.sharing(|| Some(handler), next.earlier)
@@ -140,16 +160,19 @@ impl<'a> Dispatch<'a> {
                     .run_until_cancelled(sharing.check(handler, &self.received.message))
                     .await?;
             }
-            let mut ticket = admission.admit(consumer, None, work, permit).await?;
-            if self.received.is_withdrawn() {
-                permit = None;
+            let admit = admission.admit(consumer, None, work, permit.take());
+            let admitted = withdrawn.run_until_cancelled(admit).await;
+            let Some(admitted) = admitted.filter(|_| !withdrawn.is_cancelled()) else {
+                // A connection may have been kept for it.
+                context.connections.return_unused();
                 break;
-            }
+            };
+            let mut ticket = admitted?;
             let since = Instant::now();
             let outcome = self.handle_or_park(&mut ticket, &mut next, checked).await;
             match &next.recipient {
-                Recipient::OfOtherProgram(consumer) => context.load.add(consumer, since),
-                _ => context.load.add(consumer, since),
+                Recipient::OfOtherProgram(consumer) => context.load.add(consumer, since, 1),
+                _ => context.load.add(consumer, since, 1),
             }
             permit = ticket.finish().await;
             if work == Work::NearDeliveryLimit {
@@ -238,12 +261,8 @@ impl<'a> Dispatch<'a> {
         let (consumer, id) = (handler.registration.consumer, message.metadata.message_id);
         // A message near the delivery limit needs a guard too, because computing its key can crash.
         if ticket.may_run() || self.received.is_near_delivery_limit {
-            match attempts
-                .admission
-                .crashes
-                .begin_delivered(consumer, id)
-                .await
-            {
+            let begin = pin!(attempts.admission.crashes.begin_delivered(consumer, id));
+            match attempts.admission.note_if_slow(consumer, begin).await {
                 Ok(guard) => ticket.guard = Some(guard),
                 Err(error) => return Outcome::NotParked(error_text::of_error(&error)),
             }

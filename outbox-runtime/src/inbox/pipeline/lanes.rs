@@ -1,4 +1,9 @@
-use std::collections::{HashMap, VecDeque};
+//! Keeps the order of each aggregate, while different aggregates are handled at the same time.
+//!
+//! One task for each message would reorder an aggregate's events, and one task for all would let a slow handler stop
+//! everything. So each aggregate has a *lane*: a queue whose messages run one after another.
+
+use std::collections::{BTreeSet, HashMap, VecDeque};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -7,7 +12,7 @@ use tokio::sync::OwnedSemaphorePermit;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::task_tracker::TaskTrackerToken;
 
-use crate::broker::group::Audience;
+use crate::broker::audience::Audience;
 use crate::broker::{Acknowledge, BrokerError, Delivery};
 use crate::domain::{Message, MessageId, Metadata};
 use crate::inbox::attempt::Item;
@@ -15,13 +20,15 @@ use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
 use crate::inbox::limits::PrefetchSlot;
 use crate::lock::lock;
+use crate::policy::backlog::EventCounts;
 
-/// The ordering key of a lane, and its consumer if that is behind. Otherwise, the others would wait in its lanes.
-type Key = ((String, String), Option<String>);
+/// The ordering key of a lane, and its consumers if they have a backlog. Those have lanes of their own, because the
+/// others would wait in a common one.
+type Key = ((String, String), Option<Arc<BTreeSet<String>>>);
 
 fn key(metadata: &Metadata, audience: Option<&Audience>) -> Key {
     let behind = audience.and_then(Audience::behind);
-    (metadata.ordering_key(), behind.map(str::to_owned))
+    (metadata.ordering_key(), behind.cloned())
 }
 
 /// Identifies a message in a lane. A republished event has the id of the original but other consumers, so it also
@@ -50,18 +57,11 @@ fn identity(
 impl Identity {
     /// Whether its message stands for a new delivery. A withdrawn one does not, because it is skipped.
     fn covers(&self, new: &Self) -> bool {
-        let has_audience = match (&self.2, &new.2) {
-            (Some(own), Some(new)) => own.members == new.members && !own.is_withdrawn(),
-            (own, new) => own.is_none() && new.is_none(),
-        };
-        (self.0, &self.1) == (new.0, &new.1) && has_audience && !self.3.is_cancelled()
+        (self.0, &self.1, &self.2) == (new.0, &new.1, &new.2) && !self.3.is_cancelled()
     }
 }
 
-/// Keeps the order of messages with the same ordering key.
-///
-/// A lane contains the messages of one key, which are handled one after another. Different lanes are handled at the
-/// same time. If a message is redelivered while it is in its lane, all its deliveries are acknowledged together.
+/// The open lanes. If a message is redelivered while it is in its lane, all its deliveries are acknowledged together.
 ///
 /// A lane uses one prefetch slot, however many messages wait in it. Otherwise a handler that hangs could use up all
 /// slots with the later messages of its aggregate, and stop the other lanes. The size of all messages is limited.
@@ -101,7 +101,7 @@ pub(super) struct ReceivedMessage {
     pub(super) is_near_delivery_limit: bool,
     /// Which consumers get it; `None` for all.
     pub(super) audience: Option<Arc<Audience>>,
-    /// Cancelled when its subscription is replaced, because a handler was added.
+    /// See `subscription/reader.rs`.
     pub(super) withdrawn: CancellationToken,
     /// The number of its handlers that have finished with it, in their order. Only batches finish them separately.
     pub(super) finished_handlers: usize,
@@ -121,7 +121,6 @@ impl ReceivedMessage {
     /// Whether the next subscription delivers it again, and all later messages of its lane too.
     pub(super) fn is_withdrawn(&self) -> bool {
         self.withdrawn.is_cancelled()
-            || self.audience.as_deref().is_some_and(Audience::is_withdrawn)
     }
 
     /// Returns `None` for an event of the history, which is expected to be old.
@@ -282,12 +281,16 @@ impl Lanes {
         lock(&self.open).len()
     }
 
-    /// The number of messages, and of those that were finished since the last call.
-    pub(super) fn count(&self) -> (usize, usize) {
-        let held = lock(&self.open)
-            .values()
-            .map(|lane| 1 + lane.waiting.len())
-            .sum();
+    /// The messages in all lanes, and the number of those that were finished since the last call.
+    pub(super) fn count(&self) -> (EventCounts, usize) {
+        let mut held = EventCounts::new();
+        for lane in lock(&self.open).values() {
+            let current = lane.arrival.iter().map(|one| &one.event_type);
+            let waiting = lane.waiting.iter();
+            for event_type in current.chain(waiting.map(|one| &one.message.metadata.event_type)) {
+                *held.entry(event_type.clone()).or_default() += 1;
+            }
+        }
         (held, self.finished.swap(0, Ordering::Relaxed))
     }
 

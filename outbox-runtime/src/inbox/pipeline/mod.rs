@@ -36,11 +36,12 @@ use super::handlers::Handler;
 use super::limits::{Permit, PrefetchSlot};
 use super::parking::EarlierAttempts;
 use crate::broker::Delivery;
-use crate::broker::group::Audience;
+use crate::broker::audience::Audience;
 use crate::cooperative::Cooperative;
 use crate::domain::MessageId;
 use crate::error::error_text;
 use crate::fault::{self, Point};
+use crate::policy::backlog::EventCounts;
 use crate::task::Runner;
 
 /// Handles the delivered messages of a running consumer.
@@ -85,7 +86,7 @@ impl Pipeline {
     }
 
     /// See [`Lanes::count`].
-    pub(crate) fn count(&self) -> (usize, usize) {
+    pub(crate) fn count(&self) -> (EventCounts, usize) {
         self.lanes.count()
     }
 
@@ -194,16 +195,13 @@ impl Pipeline {
             tasks: &self.tasks,
         };
         let next = || received.handlers(context).nth(received.finished_handlers);
-        if permit.is_none() && !received.is_withdrawn() && dispatch.sharing(next, earlier).is_none()
-        {
-            let _first = match received.audience.as_deref().and_then(Audience::behind) {
-                Some(consumer) => {
-                    let _waiting = context.connections.register_waiting();
-                    Some(Box::pin(attempts.admission.slots.of(consumer).backlog.lock()).await)
-                }
-                None => None,
-            };
-            permit = Some(context.connections.acquire(&context.stop).await?);
+        if permit.is_none() && dispatch.sharing(next, earlier).is_none() {
+            let waiting = self.first_permit(received);
+            match received.withdrawn.run_until_cancelled(waiting).await {
+                Some(acquired) => permit = Some(acquired?),
+                // A connection may have been kept for it.
+                None => context.connections.return_unused(),
+            }
         }
         if received.is_withdrawn() {
             return Some(());
@@ -211,6 +209,32 @@ impl Pipeline {
         let pending = Pending::all(self.recipients.find(received), earlier);
         // The future is large. Lanes that wait for their first permit don't need the memory.
         Box::pin(dispatch.run(pending, permit)).await
+    }
+
+    /// Waits for a permit. Returns `None` after the stop.
+    ///
+    /// Permits are given out in the order of arrival. If all messages of a slow consumer's backlog queued for them, an
+    /// urgent event would wait for 200 slow handlers. So only one of those messages queues at a time.
+    async fn first_permit(&self, received: &ReceivedMessage) -> Option<Permit> {
+        let (context, slots) = (&self.context, &self.attempts.admission.slots);
+        let is_behind = received
+            .audience
+            .as_deref()
+            .and_then(Audience::behind)
+            .is_some();
+        let slow = received
+            .handlers(context)
+            .take_while(|_| is_behind)
+            .map(|handler| handler.registration.consumer)
+            .find(|consumer| !context.load.is_fast(consumer));
+        let _first = match slow {
+            Some(consumer) => {
+                let _waiting = context.connections.register_waiting();
+                Some(Box::pin(slots.of(consumer).next_of_backlog.lock()).await)
+            }
+            None => None,
+        };
+        context.connections.acquire(&context.stop).await
     }
 
     /// Acknowledges the current messages of these lanes, and starts the next ones.
@@ -296,7 +320,7 @@ impl Pipeline {
                 .collect();
             let since = Instant::now();
             let result = attempts.run(&ticket, &mut items, None).await;
-            self.context.load.add(consumer, since);
+            self.context.load.add(consumer, since, items.len());
             // Others can use the permit during the acknowledgements.
             drop(ticket);
             let lanes = together.into_iter().map(|(lane, ..)| lane);

@@ -1,3 +1,10 @@
+//! Retries the parked messages of one lane, in their order.
+//!
+//! All instances find the same due lanes, and no lease divides them. So an attempt first *takes* the first message: it deletes
+//! the row in the handler's transaction, which locks the lane. A commit then finishes the message, and a rollback or a crash
+//! puts it back. An external call must not run in that transaction, so its message is put back before the call.
+
+use std::mem;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -8,8 +15,8 @@ use crate::domain::Metadata;
 use crate::inbox::admission::{Probe, Ticket, Work};
 use crate::inbox::attempt::{Attempts, Item};
 use crate::inbox::context::Context;
-use crate::inbox::external_calls::{ExternalCalls, FirstRequest, PendingCall, REMOVING};
-use crate::inbox::failure::{Failure, is_undecoded};
+use crate::inbox::external_calls::{ExternalCalls, PendingCall, REMOVING, Sent};
+use crate::inbox::failure::{Failure, FailureCause, is_undecoded};
 use crate::inbox::parking::StoredFailure;
 use crate::service::WriteTransaction;
 use crate::store::{DueLane, Error, Signal, TakeResult, TakenMessage};
@@ -64,36 +71,16 @@ impl LaneRetries {
     ) -> Result<(), Error> {
         let (service, admission) = (&self.context.service, &self.attempts.admission);
         let (mut conflicts, mut is_successor) = (0, false);
-        let (mut expects_new, mut request) =
-            (probe.is_none() && self.calls.expects_new(&lane), None);
         // Most lanes of a burst have one message.
         let mut is_last = lane.is_untried && lane_after(&lane.lane).is_none();
         loop {
-            if std::mem::take(&mut expects_new) {
-                #[cfg(feature = "testing")]
-                let _running = service.fault_plan.start_call();
-                request = Box::pin(self.calls.make_new(&lane)).await;
-            }
-            match request {
-                Some(FirstRequest::Stopped) => return Ok(()),
-                Some(FirstRequest::Busy) => break,
-                Some(FirstRequest::Answered {
-                    is_finished: true, ..
-                }) => {
-                    if self.remove_together(&lane, request.take(), false).await {
-                        return Ok(());
-                    }
-                    (expects_new, is_last) = (true, false);
-                    continue;
-                }
-                _ => {}
-            }
             let work = probe.as_ref().map_or(Work::Ordinary, |_| Work::Probe);
             let ticket = admission.admit(&lane.consumer, None, work, None).await;
             let Some(mut ticket) = ticket.filter(Ticket::may_run) else {
                 return Ok(());
             };
-            let take = self.take_guarded(&lane, &mut ticket);
+            let take = Box::pin(self.take_guarded(&lane, &mut ticket));
+            let take = admission.note_if_slow(&lane.consumer, take);
             let (transaction, taken) = service.unless_lost(RETRYING, take).await?;
             let step = Box::pin(async {
                 if let TakeResult::Message(taken) = &taken {
@@ -125,14 +112,9 @@ impl LaneRetries {
             match next? {
                 Next::Continue if rejoins && is_of_aggregate() => return Ok(()),
                 Next::Continue => {
-                    if self
-                        .remove_together(&lane, request.take(), std::mem::take(&mut is_last))
-                        .await
-                    {
+                    if mem::take(&mut is_last) && self.remove_together(&lane).await {
                         return Ok(());
                     }
-                    expects_new = service.database.has_atomic_operations
-                        && matches!(&taken, TakeResult::Message(one) if one.call_id.is_some());
                     (conflicts, probe) = (0, None);
                 }
                 Next::Repeat(delay) => sleep(delay).await,
@@ -140,8 +122,14 @@ impl LaneRetries {
                 Next::Call(call) => {
                     #[cfg(feature = "testing")]
                     let _running = service.fault_plan.start_call();
-                    if !Box::pin(self.calls.make(&lane, call, work)).await? {
-                        return Ok(());
+                    match Box::pin(self.calls.make_parked(&lane, call, work)).await? {
+                        Sent::Failed => return Ok(()),
+                        Sent::Finished
+                            if mem::take(&mut is_last) && self.remove_together(&lane).await =>
+                        {
+                            return Ok(());
+                        }
+                        _ => {}
                     }
                 }
                 Next::Busy => break,
@@ -152,25 +140,17 @@ impl LaneRetries {
         Ok(())
     }
 
-    /// Removes a lane that is probably empty, in a commit that it shares. Returns whether it is gone.
-    async fn remove_together(
-        &self,
-        lane: &DueLane,
-        request: Option<FirstRequest>,
-        is_last: bool,
-    ) -> bool {
-        let slots = &self.attempts.admission.slots;
-        let (is_last, has_backlog) = match request {
-            Some(FirstRequest::Answered { call, is_last, .. }) => {
-                (is_last, !slots.of_call(call).has_free_slot())
-            }
-            _ => {
-                let has_backlog = self.context.connections.is_awaited()
-                    || !slots.of(&lane.consumer).has_free_slot();
-                (is_last && has_backlog, has_backlog)
-            }
-        };
-        is_last && Box::pin(self.calls.new_calls.remove_lane(lane, has_backlog)).await
+    /// Removes a lane that is probably empty in a commit that it shares, if other messages wait. Returns whether it is gone.
+    async fn remove_together(&self, lane: &DueLane) -> bool {
+        let (slots, handler) = (
+            &self.attempts.admission.slots,
+            self.context.handlers.of_lane(lane),
+        );
+        let call = handler.and_then(|one| one.registration.after);
+        let is_busy = self.context.connections.is_awaited()
+            || !slots.of(&lane.consumer).has_free_slot()
+            || call.is_some_and(|call| !slots.of_call(call.name).has_free_slot());
+        is_busy && Box::pin(self.calls.new_calls.remove_lane(lane)).await
     }
 
     /// Retries the first message of a lane, in the transaction that has taken it.
@@ -214,6 +194,9 @@ impl LaneRetries {
                     let items = &mut [Item::parked(handler, &lane.lane, taken, None)];
                     match self.attempts.run(ticket, items, Some(transaction)).await {
                         Ok(()) => return Ok(Next::Continue),
+                        Err(failure) if failure.cause == FailureCause::RunsElsewhere => {
+                            return Ok(Next::Busy);
+                        }
                         Err(failure) => failure,
                     }
                 }
@@ -245,10 +228,10 @@ impl LaneRetries {
     }
 
     /// Takes the first message out of a lane, and gives the ticket its guard.
-    async fn take_guarded<'a>(
-        &'a self,
+    async fn take_guarded(
+        &self,
         lane: &DueLane,
-        ticket: &mut Ticket<'a>,
+        ticket: &mut Ticket<'_>,
     ) -> Result<(WriteTransaction, TakeResult), Error> {
         let crashes = &self.attempts.admission.crashes;
         let (mut guard, mut is_watched) = (crashes.begin_unwatched().await, false);
@@ -262,7 +245,7 @@ impl LaneRetries {
                 }
                 _ => None,
             };
-            if attempt == guard.watched {
+            if attempt == guard.watched || self.context.stop.is_cancelled() {
                 ticket.guard = Some(guard);
                 return Ok((transaction, taken));
             }

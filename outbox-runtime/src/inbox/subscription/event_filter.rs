@@ -5,7 +5,7 @@ use tokio::sync::watch;
 use tokio_util::task::TaskTracker;
 use tokio_util::task::task_tracker::TaskTrackerToken;
 
-use crate::database_broker::Histories;
+use crate::broker::audience::Histories;
 
 /// The event types to which all readers of this instance subscribe. While there are none, nothing is read.
 pub(crate) struct EventFilter(watch::Sender<Option<EventTypes>>);

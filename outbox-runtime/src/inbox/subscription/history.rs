@@ -7,7 +7,7 @@
 use tracing::info;
 
 use crate::broker::DatabaseBroker;
-use crate::database_broker::Histories;
+use crate::broker::audience::Histories;
 use crate::handler::Start;
 use crate::inbox::handlers::Handlers;
 use crate::service::{Service, store_read, store_write};

@@ -1,6 +1,8 @@
 //! Opens subscriptions, with the checks of the consumer group that the broker supports.
 //!
-//! Errors are the reasons for the health.
+//! A broker accepts any subscriber, even if another database reads the same group, or if this database has lost commits that
+//! the broker has as acknowledged. Either would lose messages without an error. The errors of this file are reasons for the
+//! health.
 
 use std::future::pending;
 use std::sync::Arc;
@@ -9,13 +11,14 @@ use std::time::Duration;
 use futures_util::future::{FutureExt, TryFutureExt, try_join};
 use tokio::sync::{Notify, OnceCell};
 use tokio::time::{Instant, sleep, timeout};
+use tokio_util::sync::CancellationToken;
 use tracing::{Level, debug};
 
 use super::history;
 use super::ownership::GroupOwnership;
+use crate::broker::audience::{Histories, SubscribingInbox};
 use crate::broker::group::GroupStorage;
 use crate::broker::{BrokerError, DatabaseBroker, Deliveries, Subscription};
-use crate::database_broker::{Histories, Request, Separation};
 use crate::error::error_text::of_error;
 use crate::inbox::context::Context;
 use crate::inbox::incidents::{AckCheck, AckCheckError};
@@ -36,20 +39,12 @@ pub(super) struct Opener {
     limit: Duration,
     /// The result of `inbox_times`.
     inbox: OnceCell<(i64, i64)>,
-    separation: Arc<Separation>,
     context: Arc<Context>,
 }
 
 impl Opener {
     pub(super) fn new(context: &Arc<Context>, source: &Source, acks: Arc<AckCheck>) -> Self {
-        let (options, consumers) = (&context.options, Arc::clone(context));
-        let prefetch = (options.prefetch, options.prefetch_bytes);
         Self {
-            separation: Arc::new(Separation::new(
-                consumers,
-                options.timers.separate_after,
-                prefetch,
-            )),
             source: source.clone(),
             ownership: GroupOwnership::new(context),
             acks,
@@ -64,10 +59,12 @@ impl Opener {
         &self,
         subscription: &Subscription,
         histories: Histories,
+        withdrawn: &CancellationToken,
     ) -> Result<(Box<dyn Deliveries>, bool), String> {
         let (subscribing, has_later_readers) = match self.source.positions() {
             GroupStorage::Database(broker) => {
-                let subscribing = self.read_outboxes(broker, subscription.clone(), histories);
+                let subscribing =
+                    self.read_outboxes(broker, subscription.clone(), histories, withdrawn.clone());
                 (subscribing.boxed(), false)
             }
             GroupStorage::Broker(broker) => {
@@ -98,6 +95,7 @@ impl Opener {
         broker: &DatabaseBroker,
         subscription: Subscription,
         histories: Histories,
+        withdrawn: CancellationToken,
     ) -> Result<Box<dyn Deliveries>, BrokerError> {
         let service = &self.context.service;
         // If it fails, the consumer stays marked until the next subscription, and gets its events.
@@ -117,13 +115,17 @@ impl Opener {
         let (inbox, _) = inbox
             .await
             .map_err(|error| BrokerError::new("subscribing", error))?;
-        let request = Request {
-            subscription,
-            inbox: Some(*inbox),
+        let (options, consumers) = (&self.context.options, Arc::clone(&self.context));
+        let inbox = SubscribingInbox {
+            id: *inbox,
             histories,
-            separation: Some(Arc::clone(&self.separation)),
+            consumers,
+            separate_after: options.timers.separate_after,
+            prefetch: options.prefetch,
+            prefetch_bytes: options.prefetch_bytes,
+            withdrawn,
         };
-        broker.open(request).await
+        broker.open(subscription, Some(inbox)).await
     }
 
     /// Checks the acknowledged messages of an open subscription, when no other inbox can take more.

@@ -1,7 +1,7 @@
 //! The partitions of brokers that do not assign them to consumers.
 //!
-//! Each instance of a service owns about the same number of partitions. To free one, it stops reading it and
-//! finishes the messages in progress, unless a handler runs for long. If the broker assigns the partitions, the instance leases none.
+//! Each instance of a service owns about the same number of partitions. To free one, it stops reading it, and gives the
+//! messages in progress 5 s to finish (`reader.rs`). If the broker assigns the partitions, the instance leases none.
 //!
 //! # Frozen instances
 //!

@@ -1,6 +1,16 @@
+//! Receives the messages of a subscription, and subscribes again when it ends.
+//!
+//! # Withdrawn messages
+//!
+//! A reader prefetches hundreds of messages, and slow handlers need minutes for them. Sometimes these messages must not
+//! run as they were delivered: a release has added a handler, the broker has regrouped the consumers, or another instance
+//! takes the partition. Waiting for them would stop the partition. So the reader *withdraws* them, with one token for each
+//! subscription. A withdrawn message stops waiting and is not acknowledged, so the next subscription delivers it again. If its
+//! handler is already running, that finishes, and the redelivery is a duplicate.
+
 use std::convert::Infallible;
 use std::pin::pin;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use tokio::time::{Instant, Interval, MissedTickBehavior, interval, sleep, timeout};
@@ -19,6 +29,7 @@ use crate::inbox::incidents::{AckCheck, LostMessages, ReplayTracker};
 use crate::inbox::limits::PrefetchLimit;
 use crate::inbox::pipeline::Pipeline;
 use crate::inbox::source::Source;
+use crate::lock::lock;
 
 /// The health and readiness key of the subscription.
 pub(crate) const SUBSCRIPTION: &str = "subscription";
@@ -28,7 +39,7 @@ const HEALTH_INTERVAL: Duration = Duration::from_secs(1);
 const STABLE_AFTER: Duration = Duration::from_secs(5);
 /// Maximum delay before the next subscription, so that handling continues soon after an outage.
 const MAX_BACKOFF: Duration = Duration::from_secs(10);
-/// How long a subscription with former event types stays open for acknowledgements.
+/// How long a subscription stays open for acknowledgements after the reader has stopped reading it.
 const ACK_TIMEOUT: Duration = Duration::from_secs(5);
 /// The time without a message after which the reader checks whether the broker holds messages back.
 const SILENCE_CHECK: Duration = Duration::from_millis(250);
@@ -83,13 +94,13 @@ impl Subscriptions {
             partition,
             stop,
             in_progress: TaskTracker::new(),
+            withdrawn: Mutex::new(self.context.consumers().handler_added.child_token()),
             lag,
         }
     }
 }
 
-/// Receives the messages of a subscription. Subscribes again when it fails, when the event types change, and
-/// when a handler is added.
+/// Reads one partition, or all that the broker assigns to this instance.
 pub(crate) struct SubscriptionReader<'a> {
     context: &'a Context,
     all: &'a Subscriptions,
@@ -99,6 +110,8 @@ pub(crate) struct SubscriptionReader<'a> {
     stop: CancellationToken,
     /// Has a token for each message that is neither acknowledged nor redelivered.
     in_progress: TaskTracker,
+    /// Withdraws the messages of its latest subscriptions.
+    withdrawn: Mutex<CancellationToken>,
     lag: Arc<ReaderLag>,
 }
 
@@ -115,8 +128,8 @@ pub(crate) struct OpenSubscription {
 enum Ended {
     Stopped,
     EventTypesChanged,
-    /// Its unfinished messages are withdrawn, so nothing waits for their acknowledgements.
-    HandlerAdded,
+    /// Nothing waits for the acknowledgements of its messages.
+    Withdrawn,
     /// The database broker continues at the stored positions.
     Renewed,
     Failed(String),
@@ -140,7 +153,7 @@ impl SubscriptionReader<'_> {
         while let Some((wanted, token)) = self.stop.run_until_cancelled(filter.next()).await {
             let read = self.read(wanted, &mut filter, &part, &mut failures, &mut former);
             let (ended, deliveries) = read.await;
-            let has_changed = matches!(ended, Ended::EventTypesChanged | Ended::HandlerAdded);
+            let has_changed = matches!(ended, Ended::EventTypesChanged | Ended::Withdrawn);
             match ended {
                 Ended::Stopped => {
                     context.health.withdraw(&part);
@@ -156,7 +169,7 @@ impl SubscriptionReader<'_> {
                         self.finish_in_progress().await;
                     }
                 }
-                Ended::HandlerAdded | Ended::Renewed => {}
+                Ended::Withdrawn | Ended::Renewed => {}
                 Ended::Failed(reason) => {
                     failures += 1;
                     self.lag.set_problem(true);
@@ -181,18 +194,34 @@ impl SubscriptionReader<'_> {
         None
     }
 
-    /// Waits until all messages in progress are finished.
-    ///
-    /// If the event types change, the subscription ends before. The messages are then redelivered, which has no effect.
-    pub(crate) async fn finish(&self, subscription: Option<OpenSubscription>) {
+    /// Gives the messages in progress some seconds to finish, and withdraws the others. Until it returns, no other
+    /// instance reads the partition.
+    pub(crate) async fn finish(&self, mut subscription: Option<OpenSubscription>) {
         self.in_progress.close();
-        if let Some(mut open) = subscription {
-            tokio::select! {
-                () = self.in_progress.wait() => {}
-                () = open.filter.changed() => {}
+        let finishing = async {
+            if let Some(open) = &mut subscription {
+                tokio::select! {
+                    () = self.in_progress.wait() => {}
+                    // Other instances wait until no subscription has the former event types.
+                    () = open.filter.changed() => {}
+                }
             }
+            subscription = None;
+            self.in_progress.wait().await;
+        };
+        if timeout(ACK_TIMEOUT, finishing).await.is_err() {
+            lock(&self.withdrawn).cancel();
         }
-        self.in_progress.wait().await;
+    }
+
+    /// The token for the next subscription. It replaces only a cancelled one, so that no message is left with a token that
+    /// nobody cancels.
+    fn next_token(&self) -> CancellationToken {
+        let mut token = lock(&self.withdrawn);
+        if token.is_cancelled() {
+            *token = self.context.consumers().handler_added.child_token();
+        }
+        token.clone()
     }
 
     /// Lets the messages in progress be acknowledged, so that the next subscription does not receive them again.
@@ -213,12 +242,12 @@ impl SubscriptionReader<'_> {
         failures: &mut u32,
         former: &mut Vec<TaskTrackerToken>,
     ) -> (Ended, Option<Box<dyn Deliveries>>) {
-        let handler_added = self.context.consumers().handler_added.clone();
+        let withdrawn = self.next_token();
         let mut interrupted = pin!(async {
             tokio::select! {
                 biased;
                 () = self.stop.cancelled() => Ended::Stopped,
-                () = handler_added.cancelled() => Ended::HandlerAdded,
+                () = withdrawn.cancelled() => Ended::Withdrawn,
                 () = filter.changed() => Ended::EventTypesChanged,
             }
         });
@@ -231,7 +260,7 @@ impl SubscriptionReader<'_> {
         let subscribed = tokio::select! {
             biased;
             ended = &mut interrupted => return (ended, None),
-            subscribed = Box::pin(opener.open(&subscription, wanted.histories)) => subscribed,
+            subscribed = Box::pin(opener.open(&subscription, wanted.histories, &withdrawn)) => subscribed,
         };
         former.clear();
         let (mut deliveries, is_shared) = match subscribed {
@@ -247,7 +276,7 @@ impl SubscriptionReader<'_> {
             tokio::select! {
                 biased;
                 reason = opener.watch(&subscription, rebalances) => Ended::Failed(reason),
-                ended = self.receive(deliveries.as_mut(), &handler_added, part, failures) => ended,
+                ended = self.receive(deliveries.as_mut(), &withdrawn, part, failures) => ended,
             }
         };
         let ended = tokio::select! {
@@ -266,7 +295,7 @@ impl SubscriptionReader<'_> {
     async fn receive(
         &self,
         deliveries: &mut dyn Deliveries,
-        handler_added: &CancellationToken,
+        withdrawn: &CancellationToken,
         part: &str,
         failures: &mut u32,
     ) -> Ended {
@@ -318,7 +347,7 @@ impl SubscriptionReader<'_> {
             };
             self.all
                 .pipeline
-                .receive(delivery, slot, self.in_progress.token(), handler_added);
+                .receive(delivery, slot, self.in_progress.token(), withdrawn);
         }
     }
 

@@ -1,10 +1,13 @@
 use std::future::Future;
+use std::time::Duration;
 
 use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::domain::Metadata;
-use crate::store::{Dialect, Error, Session, SqlResult, Store, TakenMessage, TypedStore};
+use crate::store::{
+    Dialect, Error, Session, SqlResult, Store, TakenMessage, TypedStore, delay_millis,
+};
 
 /// The inbox row that a handler's transaction writes first.
 #[derive(Debug, Clone, Copy)]
@@ -40,12 +43,23 @@ pub enum ClaimResult {
 /// A change of `inbox_attempt`, which shows after a crash which messages were running.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AttemptStep {
-    /// Returns 0, or 1 if an earlier attempt has not ended. Returns nothing if that one is less than a second old.
-    Begin,
-    /// Returns the number of attempts that ran alone and have not ended, including this one.
-    BeginAlone,
-    /// Returns nothing.
+    /// Adds the row, or takes over that of an earlier attempt if it is at least this old.
+    Begin(Duration),
+    /// Stores how often the message has run as a suspect.
+    Count(i32),
+    /// Deletes the row.
     End,
+}
+
+/// The row that [`AttemptStep::Begin`] has found.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum EarlierRow {
+    /// There was none. The other steps return this too.
+    None,
+    /// It is too young to take it over.
+    Young,
+    /// It was taken over, and has this count.
+    Left(i32),
 }
 
 /// Stores the idempotency keys of handled messages.
@@ -144,15 +158,22 @@ impl Store {
         step: AttemptStep,
         consumer: &str,
         message_id: Uuid,
-    ) -> SqlResult<Option<i32>> {
-        let statement = match step {
-            AttemptStep::Begin => &self.sql.attempt_begin,
-            AttemptStep::BeginAlone => &self.sql.attempt_alone,
-            AttemptStep::End => &self.sql.attempt_end,
+    ) -> SqlResult<EarlierRow> {
+        let (statement, number) = match step {
+            AttemptStep::Begin(age) => (&self.sql.attempt_begin, Some(delay_millis(age))),
+            AttemptStep::Count(runs) => (&self.sql.attempt_count, Some(runs.into())),
+            AttemptStep::End => (&self.sql.attempt_end, None),
         };
-        let query = statement.query().bind(consumer).bind(message_id);
-        let runs: Option<i64> = query.optional(connection).await?;
-        Ok(runs.map(|runs| i32::try_from(runs).unwrap_or(i32::MAX)))
+        let mut query = statement.query().bind(consumer).bind(message_id);
+        if let Some(number) = number {
+            query = query.bind(number);
+        }
+        let row: Option<(i64, i64)> = query.optional(connection).await?;
+        Ok(match (step, row) {
+            (AttemptStep::Begin(_), None) => EarlierRow::Young,
+            (_, Some((1, runs))) => EarlierRow::Left(i32::try_from(runs).unwrap_or(i32::MAX)),
+            _ => EarlierRow::None,
+        })
     }
 
     /// Returns what the inbox knows about a message without a key: until when retention has removed keys, and whether an

@@ -1,6 +1,10 @@
-//! The positions of single consumers, while one of a group has a backlog. See `docs/decisions/backlogs.md`.
+//! The positions of single consumers, while some of a group have a backlog.
+//!
+//! A partition stores one position for the group, which retention, the relay and older releases rely on. It must stay with
+//! the slowest consumer. If that were all, each restart would repeat the whole backlog for the consumers that have passed it.
+//! So the column `ahead` has their positions as JSON. `database_broker/separation.rs` decides who is behind.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
@@ -10,6 +14,14 @@ use crate::store::{Anchor, Session, SqlResult, Store, Value};
 
 /// Maximum number of rows in which unread events are counted.
 pub(crate) const MAX_COUNTED_EVENTS: i64 = 100_000;
+
+/// The bytes that the consumers can take in the column, which has 8,000 on MySQL.
+const MAX_BYTES: usize = 7_800;
+/// The bytes of a consumer's position and cohort, with the punctuation.
+const BYTES_BESIDE_NAME: usize = 28;
+
+/// The stored names of consumers that are behind, and share a reader.
+pub(crate) type Cohort = BTreeSet<String>;
 
 /// How far the consumers of a group have handled a partition. The stored position is the lowest of these, so ignoring them
 /// repeats events, and skips none.
@@ -21,8 +33,12 @@ pub(crate) struct Ahead {
     anchor: (i64, i64, Option<Uuid>),
     /// The position of the consumers that read together.
     pub(crate) front: i64,
-    /// The consumers that read on their own, by their stored names. They can pass the front.
+    /// The consumers that have left the front, by their stored names. They can pass it.
     pub(crate) behind: BTreeMap<String, i64>,
+    /// The number of each one's cohort, in the order of `behind`. Versions before 0.1.25 leave it out, and each consumer
+    /// is then alone.
+    #[serde(default)]
+    cohorts: Vec<usize>,
 }
 
 impl Ahead {
@@ -37,6 +53,55 @@ impl Ahead {
 
     pub(crate) fn is_apart(&self) -> bool {
         !self.behind.is_empty()
+    }
+
+    pub(crate) fn cohorts(&self) -> Vec<Cohort> {
+        let mut all = BTreeMap::<_, Cohort>::new();
+        for (index, consumer) in self.behind.keys().enumerate() {
+            let number = self.cohorts.get(index).copied().unwrap_or(index);
+            all.entry(number).or_default().insert(consumer.clone());
+        }
+        all.into_values().collect()
+    }
+
+    /// Makes consumers of the front or of one cohort a new cohort, as far as the column has room. Returns it, unless it
+    /// is empty.
+    pub(crate) fn separate(&mut self, mut leaving: Cohort) -> Option<Cohort> {
+        let size = |consumer: &String| consumer.len() + BYTES_BESIDE_NAME;
+        let mut bytes: usize = self.behind.keys().map(size).sum();
+        leaving.retain(|consumer| {
+            self.behind.contains_key(consumer) || {
+                bytes += size(consumer);
+                bytes <= MAX_BYTES
+            }
+        });
+        leaving.first()?;
+        let mut cohorts = self.cohorts();
+        for consumer in &leaving {
+            self.behind.entry(consumer.clone()).or_insert(self.front);
+        }
+        cohorts.push(leaving);
+        self.number(&cohorts);
+        cohorts.pop()
+    }
+
+    /// If the front has reached `target`, lets it take back the consumers that have reached it too. Returns them, if
+    /// there are any. The front continues at the lowest of their positions.
+    pub(crate) fn rejoin(&mut self, target: i64) -> Option<Cohort> {
+        let (cohorts, front) = (self.cohorts(), self.front);
+        let back = self
+            .behind
+            .extract_if(.., |_, own| front.min(*own) >= target);
+        let (back, positions): (Cohort, Vec<_>) = back.unzip();
+        self.front = front.min(positions.into_iter().min()?);
+        self.number(&cohorts);
+        Some(back)
+    }
+
+    /// Stores for each consumer the last of these cohorts that has it.
+    fn number(&mut self, cohorts: &[Cohort]) {
+        let number = |consumer| cohorts.iter().rposition(|one| one.contains(consumer));
+        self.cohorts = self.behind.keys().filter_map(number).collect();
     }
 
     pub(crate) fn position_of(&self, consumer: &str) -> i64 {
@@ -91,6 +156,35 @@ impl FromRow for PartitionPositions {
     }
 }
 
+/// The unread events in a part of the outbox. One statement counts them for any number of consumers.
+pub(crate) struct UnreadEvents(Vec<UnreadRow>);
+
+/// A row of `subscription_above.sql`.
+type UnreadRow = (Option<i64>, Option<i64>, Option<String>, i64, i64);
+
+impl UnreadEvents {
+    /// The number of events of these types above one of the positions for each partition.
+    pub(crate) fn above(&self, positions: &[(i16, i64)], event_types: &[&str]) -> u64 {
+        let counts = |(partition, position, event_type, ..): &&UnreadRow| {
+            let is_own =
+                |own: &(i16, i64)| (Some(own.0.into()), Some(own.1)) == (*partition, *position);
+            // The partition of a row without a shard is unknown.
+            (partition.is_none() || positions.iter().any(is_own))
+                && event_type
+                    .as_deref()
+                    .is_some_and(|one| event_types.contains(&one))
+        };
+        let rows = self.0.iter().filter(counts);
+        rows.map(|row| row.3.unsigned_abs()).sum()
+    }
+
+    /// The last id that was counted, if there can be more rows.
+    pub(crate) fn cut_at(&self) -> Option<i64> {
+        let is_cut = self.0.iter().map(|row| row.3).sum::<i64>() >= MAX_COUNTED_EVENTS;
+        self.0.iter().map(|row| row.4).max().filter(|_| is_cut)
+    }
+}
+
 /// These need the migration of the subscriptions.
 impl Store {
     /// Empty if the group does not read the outbox.
@@ -125,21 +219,64 @@ impl Store {
         query.bind(group).bind(rows).run(connection).await
     }
 
-    /// Counts the events of these types above the positions of partitions, among [`MAX_COUNTED_EVENTS`] rows. Also returns
-    /// whether there can be more rows.
-    pub(crate) async fn count_above(
+    /// Reads up to [`MAX_COUNTED_EVENTS`] rows above the lowest of these positions, each of which has its partition.
+    pub(crate) async fn unread_events(
         &self,
         connection: &mut dyn Session,
-        positions: &[(i16, i64)],
-        event_types: &[&str],
-    ) -> SqlResult<(u64, bool)> {
+        positions: &BTreeSet<(i16, i64)>,
+    ) -> SqlResult<UnreadEvents> {
         let lowest = positions.iter().map(|one| one.1).min().unwrap_or(i64::MAX);
         let partitions = Value::integers(positions.iter().map(|one| i64::from(one.0)));
         let positions = Value::integers(positions.iter().map(|one| one.1));
         let rows = Value::Rows(vec![("partition", partitions), ("position", positions)]);
-        let query = self.sql.subscription_above.query().bind(event_types);
-        let query = query.bind(lowest).bind(MAX_COUNTED_EVENTS).bind(rows);
-        let (events, checked): (i64, i64) = query.one(connection).await?;
-        Ok((events.unsigned_abs(), checked >= MAX_COUNTED_EVENTS))
+        let query = self.sql.subscription_above.query().bind(lowest);
+        let query = query.bind(MAX_COUNTED_EVENTS).bind(rows);
+        query.all(connection).await.map(UnreadEvents)
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    fn cohort(names: &str) -> Cohort {
+        names.split(' ').map(str::to_owned).collect()
+    }
+
+    #[test]
+    fn cohorts_leave_divide_and_return() {
+        let mut ahead = Ahead::together(1, 10);
+        assert_eq!(ahead.separate(Cohort::new()), None);
+        ahead.separate(cohort("b c d")).unwrap();
+        ahead.front = 20;
+        ahead.separate(cohort("a")).unwrap();
+        ahead.separate(cohort("c")).unwrap();
+        assert_eq!(ahead.cohorts(), ["b d", "a", "c"].map(cohort));
+        assert_eq!(Vec::from_iter(ahead.positions()), [20, 10, 10, 10, 20]);
+
+        ahead.front = 30;
+        assert_eq!(ahead.rejoin(21), None);
+        assert_eq!(ahead.rejoin(15), Some(cohort("a")));
+        assert_eq!(ahead.cohorts(), ["b d", "c"].map(cohort));
+        assert_eq!(ahead.front, 20);
+    }
+
+    #[test]
+    fn each_consumer_of_an_older_release_is_alone() {
+        let text = r#"{"epoch":1,"anchor":[9,9,null],"front":9,"behind":{"a":3,"b":3}}"#;
+        let ahead: Ahead = serde_json::from_str(text).unwrap();
+        assert_eq!(ahead.cohorts(), ["a", "b"].map(cohort));
+    }
+
+    #[test]
+    fn the_positions_fit_into_their_column() {
+        let mut ahead = Ahead::together(i64::MAX, i64::MAX);
+        ahead.anchor = (i64::MAX, i64::MAX, Some(Uuid::max()));
+        for number in 0..400 {
+            ahead.separate([format!("consumer.number.{number:04}")].into());
+        }
+        assert_eq!(ahead.behind.len(), 162);
+        assert!(serde_json::to_string(&ahead).unwrap().len() <= 8_000);
     }
 }

@@ -7,7 +7,6 @@
 //! | park a delivered message | this file, `parking/requests.rs`, `<database>/parking.rs` | `<database>/sql/park_message.sql` |
 //! | park an event of the relay | `parking/mod.rs` | `parking/sql/park_events.sql` |
 //! | retry it | this file, `log/stored_message.rs` | `parking/sql/parked_take.sql` |
-//! | make its external call | the indexes of columns in `postgres/parking.rs` | `postgres/sql/call_peek.sql` |
 //! | show it | `parking/dead_letters.rs`, `parking/message.rs` | `parking/sql/parked_list.sql`, `parking/sql/parked_content.sql` |
 //! | archive it in `outbox_discarded_archive` | | `upkeep/sql/retention_discarded.sql` |
 

@@ -26,8 +26,8 @@ use self::requests::{
 };
 use self::summary::MAX_COUNTED;
 use super::{
-    Anchor, Dialect, NewAnswer, NewCall, ParkedSummary, PeekedMessage, Session, ShardLease,
-    ShardSet, SqlResult, Store, TypedStore, Value,
+    Anchor, Dialect, NewAnswer, NewCall, ParkedSummary, Session, ShardLease, ShardSet, SqlResult,
+    Store, TypedStore, Value,
 };
 use crate::domain::Shard;
 
@@ -92,17 +92,8 @@ pub trait ParkingStore: Dialect {
         lane: &str,
     ) -> impl Future<Output = SqlResult<TakeResult>> + Send;
 
-    /// Reads the first messages of those lanes that are due and untried, each with the index of its lane. Only a database
-    /// with atomic operations needs this and the next two steps.
-    fn peek_messages(
-        _connection: &mut Self::Connection,
-        _store: &TypedStore<Self>,
-        _lanes: &[DueLane],
-    ) -> impl Future<Output = SqlResult<Vec<(i64, PeekedMessage)>>> + Send {
-        async { Ok(Vec::new()) }
-    }
-
     /// Adds and claims calls, and links their parked messages. Returns the index and the id of each one that it has claimed.
+    /// Only a database with atomic operations needs this and the next step.
     fn claim_new_calls(
         _connection: &mut Self::Connection,
         _store: &TypedStore<Self>,

@@ -11,8 +11,8 @@ use crate::store::parking::columns::{ParkedColumns, into_due, into_take_result};
 use crate::store::parking::{ATTEMPTS_KEPT, lane_rows};
 use crate::store::{
     Anchor, DueEvent, DueLane, DueRequest, FailedRetry, LaneRequest, MessageToPark, NewAnswer,
-    NewCall, ParkResult, ParkedFailure, ParkingStore, PeekedMessage, ShardLease, SqlResult,
-    TakeResult, TypedStore, Value,
+    NewCall, ParkResult, ParkedFailure, ParkingStore, ShardLease, SqlResult, TakeResult,
+    TypedStore, Value,
 };
 
 impl ParkingStore for Postgres {
@@ -161,31 +161,6 @@ impl ParkingStore for Postgres {
             Some(row) => into_take_result(decode(row)?, || read_columns(row, 8)),
             None => Ok(TakeResult::Busy),
         }
-    }
-
-    async fn peek_messages(
-        connection: &mut PgConnection,
-        store: &TypedStore<Self>,
-        lanes: &[DueLane],
-    ) -> SqlResult<Vec<(i64, PeekedMessage)>> {
-        let query = store
-            .own
-            .sql
-            .call_peek
-            .query()
-            .bind(Value::texts(lanes.iter().map(|one| &*one.consumer)))
-            .bind(Value::texts(lanes.iter().map(|one| &*one.lane)));
-        let mut peeked = Vec::new();
-        for row in &query.rows::<Postgres>(connection).await? {
-            // An unreadable message is reported when it is taken.
-            if let Ok(TakeResult::Message(first)) =
-                into_take_result(decode(row)?, || read_columns(row, 8))
-            {
-                let is_last = row.try_get(23)?;
-                peeked.push((row.try_get(22)?, PeekedMessage { first, is_last }));
-            }
-        }
-        Ok(peeked)
     }
 
     async fn claim_new_calls(

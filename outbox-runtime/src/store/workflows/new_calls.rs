@@ -3,14 +3,7 @@
 
 use uuid::Uuid;
 
-use crate::store::{CallRow, TakenMessage};
-
-/// The first message of a lane, which was read without a lock.
-pub struct PeekedMessage {
-    pub(crate) first: Box<TakenMessage>,
-    /// Whether no message waited behind it.
-    pub(crate) is_last: bool,
-}
+use crate::store::CallRow;
 
 /// A call to add and claim.
 pub struct NewCall {

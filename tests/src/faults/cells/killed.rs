@@ -68,7 +68,7 @@ pub(in crate::faults) async fn at_point<DB: FaultDb>(
             run.faults_injected += 1;
             let plan = run.workers[number].options.plan.clone();
             // A third kill while one message runs alone would make it a dead letter, by design.
-            let twice = "SELECT count(*) FROM inbox_attempt WHERE runs_alone > 1";
+            let twice = "SELECT count(*) FROM inbox_attempt WHERE abs(runs_alone) > 1";
             let arrival = match run.wait_for_number(twice, 0).await {
                 0 => run.rng.u64(1..=latest),
                 _ => latest * 10,

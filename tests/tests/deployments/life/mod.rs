@@ -4,6 +4,8 @@
 //! them. After the repairs, all effects exist. A life without a fault raises no alarm.
 //!
 //! To add a feature, give it a consumer in `program.rs`, or a step in `steps.rs`.
+//!
+//! The lives in `shapes` also take the consumers of their service from the seed. `crowd/` has their program and rules.
 
 mod jobs;
 mod old_worker;
@@ -43,12 +45,16 @@ fn real<B: outbox_tests::brokers::TestBroker + 'static>() -> Brokers {
     Box::new(move || Some(env.broker()))
 }
 
+fn seed_of(life: u64) -> u64 {
+    outbox_test_support::seed()
+        .wrapping_mul(1_000)
+        .wrapping_add(life)
+}
+
 /// Each third life has no fault. On the database broker, a backlog and a long job each last through a deployment. The program `old` or a
 /// worker of this release continues the job, and stays until the end.
 async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64, old: Option<&Path>) {
-    let seed = outbox_test_support::seed()
-        .wrapping_mul(1_000)
-        .wrapping_add(number);
+    let seed = seed_of(number);
     println!("life {number}");
     let observer = Fixture {
         pool: fixture.pool.clone(),
@@ -123,6 +129,39 @@ lives! {
     #[cfg(feature = "nats")]
     #[ignore = "needs PostgreSQL and NATS"]
     on_nats: postgres, real::<outbox_tests::brokers::Nats>(), 7..8;
+}
+
+mod shapes {
+    use fastrand::Rng;
+
+    use crate::crowd::{Shape, play};
+
+    macro_rules! lives {
+        ($($(#[$attribute:meta])* $name:ident: $database:ident, $number:literal;)*) => {$(
+            $(#[$attribute])*
+            #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+            async fn $name() {
+                let shape = Shape::random(&mut Rng::with_seed(super::seed_of($number)));
+                Box::pin(play(outbox_tests::$database().await, shape)).await;
+            }
+        )*};
+    }
+
+    lives! {
+        #[ignore = "needs PostgreSQL"]
+        first_on_postgres: postgres, 1;
+        #[ignore = "needs PostgreSQL"]
+        second_on_postgres: postgres, 2;
+        #[ignore = "needs PostgreSQL"]
+        third_on_postgres: postgres, 3;
+        #[ignore = "needs PostgreSQL"]
+        fourth_on_postgres: postgres, 4;
+        #[ignore = "slow"]
+        on_sqlite: sqlite, 5;
+        #[cfg(feature = "mysql")]
+        #[ignore = "needs MySQL"]
+        on_mysql: mysql, 6;
+    }
 }
 
 mod more {

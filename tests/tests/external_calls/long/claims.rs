@@ -15,7 +15,7 @@ on_each_database!(
     a_short_claim_is_renewed_and_ends_after_a_crash,
     #[ci(all)]
     calls_that_take_the_pool_keep_their_claims,
-    a_job_that_runs_alone_after_kills_is_named,
+    a_job_that_is_suspected_again_is_named,
     a_timeout_names_its_argument,
     an_interrupted_call_goes_before_the_queue_of_its_rate,
 );
@@ -117,12 +117,12 @@ async fn calls_that_take_the_pool_keep_their_claims<DB: TestDatabase>(fixture: F
     fixture.wait_for(HANDLED, 1).await;
 }
 
-async fn a_job_that_runs_alone_after_kills_is_named<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn a_job_that_is_suspected_again_is_named<DB: TestDatabase>(fixture: Fixture<DB>) {
     let jobs = Jobs::new();
     let gate = jobs.gate.write().await;
     raise(&fixture.outbox, Wanted {}).await;
     let options = || with_claim(HOUR).lease(Duration::from_secs(1));
-    for kill in 1..=2 {
+    for kill in 1..=3 {
         let worker = worker(process(&fixture, 5), REPEAT, &jobs, options());
         eventually!(jobs.starts() == kill);
         worker.crash().await;
@@ -137,7 +137,7 @@ async fn a_job_that_runs_alone_after_kills_is_named<DB: TestDatabase>(fixture: F
     let id = fixture.outbox.external_calls().list(None, 1).await.unwrap()[0].message_id;
     let is_named = async || {
         let findings = fixture.outbox.status().await.unwrap().findings(HOUR);
-        let problem = format!("message {id} of call long.repeat runs alone");
+        let problem = format!("message {id} of call long.repeat was running");
         findings.iter().any(|one| one.problem.contains(&problem))
     };
     eventually!(is_named().await);

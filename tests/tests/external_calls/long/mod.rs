@@ -3,6 +3,10 @@
 mod claims;
 #[cfg(feature = "all-tests")]
 mod neighbours;
+#[cfg(feature = "all-tests")]
+mod suspects;
+#[cfg(feature = "all-tests")]
+mod workers;
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering::SeqCst};

@@ -11,12 +11,10 @@ use futures_util::future::{join, join_all};
 use tokio::time::timeout;
 
 use super::{Dispatch, Pending};
+use crate::handler::USUAL_DURATION;
 use crate::inbox::admission::Work;
 use crate::inbox::limits::Permit;
 use crate::inbox::pipeline::recipients::Recipient;
-
-/// Handlers with a timeout of up to this time keep their order.
-const USUAL_TIMEOUT: Duration = Duration::from_secs(30);
 
 impl Dispatch<'_> {
     /// Returns `None` if the consumer stops before all recipients have finished. Ends early if the message is withdrawn.
@@ -25,6 +23,7 @@ impl Dispatch<'_> {
         mut pending: VecDeque<Pending>,
         permit: Option<Permit>,
     ) -> Option<()> {
+        self.choose_ways(&mut pending);
         let awaited = self.take_awaited(&mut pending);
         if awaited.is_empty() {
             return self.run_side_by_side(pending, permit).await;
@@ -59,7 +58,7 @@ impl Dispatch<'_> {
         };
         let is_quick = |one: &Pending| {
             let (consumer, work) = self.work(one);
-            self.duration(one) == Some(USUAL_TIMEOUT)
+            self.duration(one) == Some(USUAL_DURATION)
                 && !self.attempts.admission.must_wait(consumer, work)
         };
         let later = pending.split_off(last_call);
@@ -74,12 +73,12 @@ impl Dispatch<'_> {
         pending: VecDeque<Pending>,
         permit: Option<Permit>,
     ) -> Option<()> {
-        if !pending.iter().any(|one| self.direct(one).is_some()) {
+        if !pending.iter().any(|one| one.is_direct) {
             return self.run_each(pending, permit).await.map(drop);
         }
         let (calls, others) = pending
             .into_iter()
-            .partition::<VecDeque<_>, _>(|one| self.direct(one).is_some());
+            .partition::<VecDeque<_>, _>(|one| one.is_direct);
         let calls = join_all(calls.into_iter().map(|one| self.call(one)));
         // The permit must be free before the calls end, because their handlers need one.
         let others = async { self.run_each(others, permit).await.map(drop) };
@@ -107,7 +106,7 @@ impl Dispatch<'_> {
     fn duration(&self, pending: &Pending) -> Option<Duration> {
         match (&pending.recipient, self.work(pending).1) {
             (Recipient::Own(handler), Work::Ordinary) => {
-                Some(handler.registration.own_timeout().max(USUAL_TIMEOUT))
+                Some(handler.registration.own_timeout().max(USUAL_DURATION))
             }
             _ => None,
         }

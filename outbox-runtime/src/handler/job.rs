@@ -1,0 +1,48 @@
+//! What a job is, and what follows from that.
+//!
+//! A payment must never be sent twice, so after an unknown result it waits for its provider or for an operator. An export
+//! of 30 minutes needs the opposite: after a deployment, it should simply run again. The runtime tells them apart here, and
+//! nowhere else.
+//!
+//! | | a call with `on_unknown = repeat`, a *job* | any other call | see |
+//! |---|---|---|---|
+//! | its claim lasts | 25 s, and is renewed | twice its timeout | `inbox/external_calls/claims.rs` |
+//! | retries after an unknown result | slow down, because each repeats the effect | follow the backoff | `inbox/parking/decision.rs` |
+//! | a dead letter with an unknown result | can have a final failure | must be settled | `inbox/parking/failure_event.rs` |
+//! | after a discard, the call | is deleted | stays unsettled | `inbox/external_calls/health.rs` |
+//!
+//! A handler without a call is a job if it has set a long timeout. It then runs after the other handlers of its event
+//! (`inbox/pipeline/dispatch/order.rs`).
+
+use std::time::Duration;
+
+use super::{CallRegistration, HandlerRegistration, OnUnknown};
+
+/// A handler is expected to end within this time, unless it has set a longer timeout.
+pub(crate) const USUAL_DURATION: Duration = Duration::from_secs(30);
+
+impl CallRegistration {
+    pub(crate) const fn is_job(&self) -> bool {
+        matches!(self.on_unknown, OnUnknown::Repeat)
+    }
+
+    /// Whether the next instance can send a request at once if a shutdown has cancelled it. Otherwise, the provider first
+    /// needs time to finish, so that a lookup or an operator finds the result.
+    pub(crate) const fn continues_after_shutdown(&self) -> bool {
+        self.is_job() || matches!(self.on_unknown, OnUnknown::Retry(_))
+    }
+}
+
+impl HandlerRegistration {
+    /// Whether the handler's external call is a job.
+    pub(crate) fn follows_job(&self) -> bool {
+        self.after.is_some_and(CallRegistration::is_job)
+    }
+
+    /// The timeout that the attribute sets; zero if it has the default or no timeout. Within this time, the handler is not
+    /// late. The default says nothing about a handler's work.
+    pub(crate) fn own_timeout(&self) -> Duration {
+        let own = self.timeout.filter(|_| self.is_timeout_set);
+        own.unwrap_or_default()
+    }
+}

@@ -1,0 +1,203 @@
+//! Which message is blamed for a crash while long jobs run.
+//!
+//! A poisoned message asks the test to kill its worker, and then hangs.
+
+use std::collections::BTreeSet;
+use std::future::pending;
+use std::sync::Mutex;
+
+use outbox_test_support::eventually;
+use outbox_tests::{on_database_servers, on_each_database, raise};
+use tokio::sync::Notify;
+use tokio::time::sleep;
+
+use super::*;
+
+on_each_database!(
+    #[ci(all)]
+    poisoned_messages_become_dead_letters_and_the_job_beside_them_does_not,
+    #[slow(mysql)]
+    a_long_poisoned_job_becomes_a_dead_letter_and_the_job_beside_it_does_not,
+);
+
+mod handlers {
+    use super::*;
+
+    on_database_servers!(a_handler_that_another_worker_still_runs_is_not_suspected);
+}
+
+const DEAD: &str = "SELECT consumer FROM outbox_parked WHERE state = 'dead'";
+/// Longer than the time for which a suspect runs alone.
+const LONG: Duration = Duration::from_secs(3);
+
+#[domain_event(version = 1)]
+struct Task {
+    number: u32,
+    /// After this time, it crashes its process. Without it, it runs until the gate opens.
+    crashes_after: Option<Duration>,
+}
+
+#[derive(Default)]
+struct Tasks {
+    gate: RwLock<()>,
+    /// Replaced for each worker.
+    crash: Mutex<Arc<Notify>>,
+    /// Those that have begun in the current worker.
+    begun: Mutex<BTreeSet<u32>>,
+}
+
+impl Tasks {
+    async fn run(&self, task: &Task) {
+        let crash = Arc::clone(&self.crash.lock().unwrap());
+        self.begun.lock().unwrap().insert(task.number);
+        let Some(time) = task.crashes_after else {
+            return drop(self.gate.read().await);
+        };
+        sleep(time).await;
+        crash.notify_one();
+        pending().await
+    }
+
+    fn has_begun(&self, number: u32) -> bool {
+        self.begun.lock().unwrap().contains(&number)
+    }
+}
+
+#[external_call(name = "suspect.task", on_unknown = repeat, timeout = "1h", handler(key = "{event.number}"))]
+async fn task(task: &Task, _: &Call, tasks: State<Arc<Tasks>>) -> Result<(), CallError> {
+    tasks.run(task).await;
+    Ok(())
+}
+
+fn start<DB: TestDatabase>(
+    fixture: &Fixture<DB>,
+    tasks: &Arc<Tasks>,
+) -> (RunningConsumer<DB>, Outbox<DB>) {
+    let (outbox, mut states) = (process(fixture, 10), States::default());
+    states.insert(Arc::clone(tasks));
+    *tasks.crash.lock().unwrap() = Arc::default();
+    tasks.begun.lock().unwrap().clear();
+    let consumer = Consumer::new(outbox.clone(), DatabaseBroker::new(&outbox))
+        .select_consumers(|name| ["suspect.task", "long.quick"].contains(&name))
+        .with_states(states)
+        .with_options(with_claim(Duration::from_hours(1)));
+    (RunningConsumer::start(consumer), outbox)
+}
+
+/// Restarts the worker after each crash, until `is_done`.
+async fn supervise<DB: TestDatabase>(
+    fixture: &Fixture<DB>,
+    tasks: &Arc<Tasks>,
+    worker: &mut Option<(RunningConsumer<DB>, Outbox<DB>)>,
+    is_done: impl AsyncFn() -> bool,
+) {
+    for _ in 0..12 {
+        worker.get_or_insert_with(|| start(fixture, tasks));
+        let crash = Arc::clone(&tasks.crash.lock().unwrap());
+        tokio::select! {
+            () = crash.notified() => {}
+            () = async { eventually!(is_done().await) } => return,
+        }
+        let (consumer, outbox) = worker.take().unwrap();
+        consumer.crash().await;
+        outbox.pool().close().await;
+        fixture.expire("outbox_lease", "ends_at").await;
+        fixture.expire("inbox_call", "lease_until").await;
+        fixture.expire("inbox_attempt", "started_at").await;
+        fixture.make_due().await;
+    }
+    panic!("the worker never stays up");
+}
+
+async fn add<DB: TestDatabase>(
+    fixture: &Fixture<DB>,
+    number: u32,
+    crashes_after: Option<Duration>,
+) {
+    let task = Task {
+        number,
+        crashes_after,
+    };
+    raise(&fixture.outbox, task).await;
+}
+
+async fn poisoned_messages_become_dead_letters_and_the_job_beside_them_does_not<
+    DB: TestDatabase,
+>(
+    fixture: Fixture<DB>,
+) {
+    let (tasks, mut worker) = (Arc::new(Tasks::default()), None);
+    let gate = tasks.gate.write().await;
+    add(&fixture, 0, None).await;
+    supervise(&fixture, &tasks, &mut worker, async || tasks.has_begun(0)).await;
+    for poisoned in 1..=2 {
+        add(&fixture, poisoned, Some(Duration::ZERO)).await;
+        let is_dead =
+            async || fixture.texts(DEAD).await.len() == poisoned as usize && tasks.has_begun(0);
+        supervise(&fixture, &tasks, &mut worker, is_dead).await;
+        raise(&fixture.outbox, Quick {}).await;
+        fixture.wait_for(HANDLED, poisoned.into()).await;
+    }
+    drop(gate);
+    fixture.wait_for(HANDLED, 3).await;
+    assert_eq!(fixture.texts(DEAD).await.len(), 2);
+}
+
+async fn a_long_poisoned_job_becomes_a_dead_letter_and_the_job_beside_it_does_not<
+    DB: TestDatabase,
+>(
+    fixture: Fixture<DB>,
+) {
+    let (tasks, mut worker) = (Arc::new(Tasks::default()), None);
+    let gate = tasks.gate.write().await;
+    add(&fixture, 0, None).await;
+    add(&fixture, 1, Some(3 * LONG)).await;
+    // The jobs run one at a time in the end, so the innocent one can keep the other from starting.
+    let has_turn = async || {
+        let alone = "SELECT count(*) FROM inbox_attempt WHERE runs_alone < -1";
+        tasks.has_begun(0) && !tasks.has_begun(1) && fixture.number(alone).await > 0
+    };
+    supervise(&fixture, &tasks, &mut worker, has_turn).await;
+    raise(&fixture.outbox, Quick {}).await;
+    fixture.wait_for(HANDLED, 1).await;
+    assert!(!tasks.has_begun(1));
+    drop(gate);
+    fixture.wait_for(HANDLED, 2).await;
+    let is_dead = async || fixture.texts(DEAD).await.len() == 1;
+    supervise(&fixture, &tasks, &mut worker, is_dead).await;
+}
+
+/// Both workers watch their attempts, and the second one receives messages that the first one is handling.
+async fn a_handler_that_another_worker_still_runs_is_not_suspected<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    fixture.record_suspects().await;
+    let (jobs, consumers) = (Jobs::new(), &["long.import", "long.quick"]);
+    let gate = jobs.gate.write().await;
+    // The worker that removes an expired lease watches its attempts.
+    let watching_worker = async || {
+        fixture.add_lease("consumer", Duration::ZERO).await;
+        let options = with_claim(Duration::from_hours(1));
+        worker(process(&fixture, 12), consumers, &jobs, options)
+    };
+    let _first = watching_worker().await;
+    let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
+    (0..4)
+        .try_for_each(|id| uow.raise_for("Import", id, 1, Wanted {}))
+        .unwrap();
+    uow.commit().await.unwrap();
+    let listed = "SELECT count(*) FROM inbox_running";
+    fixture.wait_for(listed, 4).await;
+    fixture.expire("inbox_attempt", "started_at").await;
+    let _second = watching_worker().await;
+    let owners = "SELECT count(DISTINCT owner) FROM inbox_partition";
+    fixture.wait_for(owners, 2).await;
+    for _ in 0..60 {
+        raise(&fixture.outbox, Quick {}).await;
+    }
+    fixture.wait_for(HANDLED, 60).await;
+    assert_eq!(fixture.suspects().await, 0);
+    drop(gate);
+    fixture.wait_for(HANDLED, 64).await;
+    assert_eq!((jobs.starts(), fixture.suspects().await), (4, 0));
+}

@@ -173,7 +173,7 @@ impl RunningApp {
         self.runner.health.clone()
     }
 
-    /// Waits until the consumers are subscribed and the relay has claimed its shards.
+    /// Waits until the consumers are subscribed and the relay has acquired its shards.
     ///
     /// If the broker is down, it waits for the broker. To find out whether the service can handle requests, use
     /// [`HealthHandle::readiness`] instead.

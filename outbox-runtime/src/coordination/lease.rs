@@ -31,7 +31,7 @@ static PROCESS: LazyLock<String> = LazyLock::new(|| {
 
 /// The lease of this instance's relay, consumers or retention.
 ///
-/// While it is valid, no other instance claims its shards or partitions. It is valid for `duration` after the last
+/// While it is valid, no other instance acquires its shards or partitions. It is valid for `duration` after the last
 /// successful [`renew`](Self::renew), measured with the monotonic clock. The database measures it with its own clock.
 #[derive(Debug)]
 pub(crate) struct Lease {

@@ -202,7 +202,7 @@ fn pop(streams: &mut [Stream]) -> Option<Delivery> {
 }
 
 impl Opener {
-    /// Claims the partition for the group first, because only an instance that has it can end a history.
+    /// Takes over the partition for the group first, because only an instance that has it can end a history.
     async fn open(&self, source: &Arc<Source>) -> Result<Vec<Stream>, String> {
         let is_open = self.gate.try_open(&self.subscription.group).await;
         if !is_open.map_err(|error| error_text::of_error(&error))? {
@@ -261,7 +261,7 @@ impl Opener {
         Ok(streams)
     }
 
-    /// Waits until the reader has claimed the partition. `history` is empty for the rows of the group.
+    /// Waits until the reader has taken over the partition. `history` is empty for the rows of the group.
     async fn feed(
         &self,
         source: &Arc<Source>,
@@ -286,7 +286,7 @@ impl Opener {
         let feed = OpenFeed(Reader::attach(source, &(name, behind), |reader| {
             Feed::new(wanted, Arc::clone(&self.ready), reader)
         }));
-        feed.0.claimed().await?;
+        feed.0.taken_over().await?;
         Ok(feed)
     }
 }

@@ -27,8 +27,8 @@ pub(super) struct Feed {
     pub(super) wanted: Wanted,
     /// Wakes the subscription.
     ready: Arc<Notify>,
-    /// Cancelled when it leaves the phase `Claiming`.
-    claimed: CancellationToken,
+    /// Cancelled when it leaves the phase `TakingOver`.
+    taken_over: CancellationToken,
     /// Wakes the reader.
     reader: Arc<Notify>,
     state: Mutex<State>,
@@ -58,7 +58,7 @@ pub(super) enum Role {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) enum Phase {
     #[default]
-    Claiming,
+    TakingOver,
     Refused(String),
     /// The history has ended before.
     Joined,
@@ -73,7 +73,7 @@ pub(super) struct State {
     /// Whether the subscription is gone.
     pub(super) is_closed: bool,
     pub(super) problem: Option<String>,
-    /// Whether events were missing at the claim.
+    /// Whether events were missing at the takeover.
     pub(super) has_gap: bool,
     pub(super) earlier: Option<Arc<EarlierEvents>>,
     pub(super) epoch: i64,
@@ -126,7 +126,7 @@ impl Feed {
         Self {
             wanted,
             ready,
-            claimed: CancellationToken::new(),
+            taken_over: CancellationToken::new(),
             reader,
             state: Mutex::default(),
         }
@@ -138,13 +138,13 @@ impl Feed {
 
     pub(super) fn enter(&self, phase: Phase) {
         self.state().phase = phase;
-        self.claimed.cancel();
+        self.taken_over.cancel();
         self.ready.notify_one();
     }
 
     /// Waits until the reader has answered. The error is the reason of a refusal.
-    pub(super) async fn claimed(&self) -> Result<(), String> {
-        self.claimed.cancelled().await;
+    pub(super) async fn taken_over(&self) -> Result<(), String> {
+        self.taken_over.cancelled().await;
         match &self.state().phase {
             Phase::Refused(reason) => Err(reason.clone()),
             _ => Ok(()),
@@ -207,7 +207,7 @@ impl Feed {
         }
     }
 
-    /// For a cohort: takes over what the claim of its group has found.
+    /// For a cohort: copies what its group has found at the takeover.
     pub(super) fn row_behind(&self) -> Option<PartitionRow> {
         let Role::Behind(group, cohort) = &self.wanted.role else {
             return None;

@@ -1,4 +1,4 @@
-//! The time limits that claims, reads and stored positions share.
+//! The time limits that takeovers, reads and stored positions share.
 
 use std::time::Duration;
 

@@ -2,7 +2,7 @@
 //!
 //! | file | job |
 //! |---|---|
-//! | `source.rs` | one outbox: its checks, and the claim of partitions |
+//! | `source.rs` | one outbox: its checks, and the takeover of partitions |
 //! | `earlier_events.rs` | which events of an added outbox a new handler skips |
 //! | `return_gate.rs` | whether a service that has moved to another broker may read |
 //! | `reader.rs` | the task that reads an outbox for a group, with `log_reader/` |

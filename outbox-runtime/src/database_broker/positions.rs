@@ -24,7 +24,7 @@ const STORING: &str = "storing the positions of a consumer group";
 
 pub(super) struct Positions {
     pub(super) task: PeriodicTask,
-    /// When the server of the claims started.
+    /// When the server on which the partitions were taken over started.
     pub(super) server: String,
     /// The last progress of the partitions that were left.
     pub(super) left: Vec<Progress>,

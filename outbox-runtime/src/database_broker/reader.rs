@@ -18,7 +18,7 @@ use super::limits::TIMEOUT;
 use super::partition::Partition;
 use super::positions::{Positions, join_group};
 use super::separation::Regrouped;
-use super::source::{Claim, ReaderKey, Source};
+use super::source::{ReaderKey, Source, Takeover};
 use crate::error::error_text;
 use crate::log_reader::{Context, Limits, LogReader, Memory, Shards};
 use crate::policy::backlog::{BacklogTimer, EventCounts, TOLERATED_EVENTS, Workloads};
@@ -60,8 +60,8 @@ pub(super) struct Reader {
     log: LogReader,
     shards: Shards,
     partitions: BTreeMap<i16, Partition>,
-    /// The feeds whose partitions are being claimed.
-    claiming: Vec<Arc<Feed>>,
+    /// The feeds whose partitions are being taken over.
+    taking_over: Vec<Arc<Feed>>,
     positions: Positions,
     backlog: BacklogTimer,
     /// Signals that another task waits for the stored positions.
@@ -98,7 +98,7 @@ impl Reader {
             context,
             shards: Shards::default(),
             partitions: BTreeMap::new(),
-            claiming: Vec::new(),
+            taking_over: Vec::new(),
             positions: Positions::new(),
             backlog: BacklogTimer::default(),
             problem: None,
@@ -131,8 +131,8 @@ impl Reader {
     /// Does the work that is due.
     async fn work(&mut self) {
         self.advance();
-        self.claiming = self.source.take_feeds(&self.key);
-        if !self.claiming.is_empty() {
+        self.taking_over = self.source.take_feeds(&self.key);
+        if !self.taking_over.is_empty() {
             self.open_partitions().await;
         }
         self.read().await;
@@ -276,7 +276,7 @@ impl Reader {
         }
     }
 
-    /// Whether it claims and stores rows. The position of a cohort is in those of its group.
+    /// Whether it has rows to take over and store. The position of a cohort is in those of its group.
     const fn has_rows(&self) -> bool {
         self.key.1.is_none()
     }
@@ -306,33 +306,33 @@ impl Reader {
         self.log.forget();
     }
 
-    /// Claims the partitions of the new feeds.
+    /// Takes over the partitions of the new feeds.
     async fn open_partitions(&mut self) {
-        self.claiming.retain(|feed| !feed.state().is_closed);
-        let numbers = Vec::from_iter(self.claiming.iter().map(|feed| feed.wanted.partition));
+        self.taking_over.retain(|feed| !feed.state().is_closed);
+        let numbers = Vec::from_iter(self.taking_over.iter().map(|feed| feed.wanted.partition));
         numbers.iter().for_each(|&number| self.leave(number));
         self.flush().await;
-        let refusal = self.claim(&numbers).await.err();
+        let refusal = self.take_over(&numbers).await.err();
         let refusal = refusal.map(|error| Phase::Refused(error_text::of_error(&error)));
-        for feed in self.claiming.drain(..) {
+        for feed in self.taking_over.drain(..) {
             feed.enter(refusal.clone().unwrap_or(Phase::Ended));
         }
     }
 
-    /// Removes the feeds that it has opened from `claiming`. The others must subscribe again.
-    async fn claim(&mut self, numbers: &[i16]) -> Result<(), Error> {
-        let Some(first) = self.claiming.first() else {
+    /// Removes the feeds that it has opened from `taking_over`. The others must subscribe again.
+    async fn take_over(&mut self, numbers: &[i16]) -> Result<(), Error> {
+        let Some(first) = self.taking_over.first() else {
             return Ok(());
         };
-        let claim = match self.has_rows() {
+        let takeover = match self.has_rows() {
             true => {
                 self.source
-                    .claim(&self.key.0, Some(&first.wanted), numbers)
+                    .take_over(&self.key.0, Some(&first.wanted), numbers)
                     .await?
             }
-            false => Claim {
+            false => Takeover {
                 partitions: self
-                    .claiming
+                    .taking_over
                     .iter()
                     .rev()
                     .filter_map(|feed| feed.row_behind())
@@ -342,15 +342,19 @@ impl Reader {
             },
         };
         let check = self.source.check(self.log.cursors.anchor()).await?;
-        if !check.state.has_anchor || self.positions.server != claim.server {
+        if !check.state.has_anchor || self.positions.server != takeover.server {
             self.forget();
         }
-        self.positions.server = claim.server;
+        self.positions.server = takeover.server;
         let (mut new, mut after) = (ShardSet::EMPTY, i64::MAX);
         // Of two feeds for one partition, the later one wins.
-        for feed in std::mem::take(&mut self.claiming).into_iter().rev() {
+        for feed in std::mem::take(&mut self.taking_over).into_iter().rev() {
             let number = feed.wanted.partition;
-            let Some(row) = claim.partitions.iter().find(|row| row.partition == number) else {
+            let Some(row) = takeover
+                .partitions
+                .iter()
+                .find(|row| row.partition == number)
+            else {
                 feed.enter(Phase::Joined);
                 continue;
             };
@@ -361,13 +365,13 @@ impl Reader {
             match state.filter(|_| !self.partitions.contains_key(&number)) {
                 Some((_, state)) => self.log.cursors.raise_anchor(state.anchor),
                 None => {
-                    self.claiming.push(feed);
+                    self.taking_over.push(feed);
                     continue;
                 }
             }
             feed.state().problem.clone_from(&self.problem);
             if self.has_rows() {
-                feed.state().earlier.clone_from(&claim.earlier);
+                feed.state().earlier.clone_from(&takeover.earlier);
             }
             self.log.cursors.raise_anchor(row.ahead.anchor());
             self.partitions
@@ -448,10 +452,10 @@ impl Reader {
 impl Drop for Reader {
     fn drop(&mut self) {
         while !self.is_retired {
-            self.claiming.extend(self.source.take_feeds(&self.key));
+            self.taking_over.extend(self.source.take_feeds(&self.key));
             self.is_retired = self.source.retire(&self.key);
         }
-        self.claiming
+        self.taking_over
             .iter()
             .for_each(|feed| feed.enter(Phase::Ended));
     }

@@ -39,14 +39,14 @@ pub(crate) struct Source {
 /// Identifies a running reader: whose positions it has, and its cohort if it reads for one.
 pub(super) type ReaderKey = (ReaderName, Option<Arc<Cohort>>);
 
-/// The feeds that wait for the claim of their partitions.
+/// The feeds that wait for the takeover of their partitions.
 struct Mailbox {
     feeds: Vec<Arc<Feed>>,
     wake: Arc<Notify>,
 }
 
 /// Partitions with a new epoch.
-pub(super) struct Claim {
+pub(super) struct Takeover {
     pub(super) partitions: Vec<PartitionRow>,
     /// When the server started.
     pub(super) server: String,
@@ -119,19 +119,19 @@ impl Source {
 
     /// Adds a reader, unless it is known.
     pub(crate) async fn add(&self, name: &ReaderName) -> Result<(), Error> {
-        retry(|| self.claim(name, None, &[])).await.map(drop)
+        retry(|| self.take_over(name, None, &[])).await.map(drop)
     }
 
     /// Fences off the former readers of these partitions. A partition whose history has ended is left out.
-    pub(super) async fn claim(
+    pub(super) async fn take_over(
         &self,
         name: &ReaderName,
         wanted: Option<&Wanted>,
         partitions: &[i16],
-    ) -> Result<Claim, Error> {
+    ) -> Result<Takeover, Error> {
         let inbox = wanted.and_then(|one| Some(one.inbox.as_ref()?.id));
         let (store, failed) = (&*self.service.store, || Error::database(SUBSCRIBING));
-        let claim = async {
+        let takeover = async {
             if !self.service.database.has_schemas && store.names.schema().is_some() {
                 return Err(Error::NoSchemas);
             }
@@ -153,7 +153,7 @@ impl Source {
             rows.retain(|row| !row.has_joined);
             let mut valid = Anchor::default();
             for row in &mut rows {
-                self.take_over(name, inbox, row)?;
+                self.begin_epoch(name, inbox, row)?;
                 let is_apart = inbox.is_some() && row.ahead.is_apart();
                 if is_apart
                     && (row.ahead.anchor() == valid
@@ -164,16 +164,16 @@ impl Source {
                     row.ahead = Ahead::together(row.epoch, row.position);
                 }
             }
-            let claimed = store.claim_subscription(connection, name, inbox, ACTIVE_FOR, &rows);
-            claimed.await.map_err(failed())?;
+            let stored = store.take_over_subscription(connection, name, inbox, ACTIVE_FOR, &rows);
+            stored.await.map_err(failed())?;
             transaction.commit().await?;
-            Ok(Claim {
+            Ok(Takeover {
                 partitions: rows,
                 server: server.started_at,
                 earlier,
             })
         };
-        self.in_time(claim).await
+        self.in_time(takeover).await
     }
 
     /// Whether the outbox still has the events that consumers have passed. The other checks cover only the group's position.
@@ -187,7 +187,7 @@ impl Source {
     }
 
     /// Gives a locked partition its next epoch, and the position at which it continues.
-    fn take_over(
+    fn begin_epoch(
         &self,
         name: &ReaderName,
         inbox: Option<i64>,

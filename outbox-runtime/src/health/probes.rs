@@ -104,7 +104,7 @@ impl fmt::Display for Readiness {
 pub(crate) enum Milestone {
     /// The consumers are subscribed.
     Subscribed,
-    /// The relay has claimed its shards.
+    /// The relay has acquired its shards.
     Relaying,
 }
 

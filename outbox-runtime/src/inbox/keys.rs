@@ -16,7 +16,7 @@ use crate::domain::Message;
 use crate::error::error_text;
 use crate::service::WriteTransaction;
 use crate::store::stored_texts::REUSED_KEY;
-use crate::store::{Claim, Error, Session, TakenMessage};
+use crate::store::{Error, Reservation, Session, TakenMessage};
 use crate::telemetry::spans::log_parent;
 
 const CHECKING: &str = "checking an idempotency key";
@@ -48,9 +48,9 @@ impl<'a> KeyedMessage<'a> {
         self
     }
 
-    /// Its inbox row. With a `lane`, the claim also checks whether that lane is parked.
-    pub(super) const fn claim(self, lane: Option<&'a str>) -> Claim<'a> {
-        Claim {
+    /// Its inbox row. With a `lane`, the reservation also checks whether that lane is parked.
+    pub(super) const fn reservation(self, lane: Option<&'a str>) -> Reservation<'a> {
+        Reservation {
             consumer: self.handler.registration.consumer,
             idempotency_key: self.key,
             lane,
@@ -70,13 +70,13 @@ impl<'a> KeyedMessage<'a> {
         context: &Context,
         transaction: &mut WriteTransaction,
     ) -> Result<bool, Error> {
-        let claim = self.claim(None);
-        if !self.handler.registration.key_has_sequence || claim.metadata.aggregate.is_none() {
+        let reservation = self.reservation(None);
+        if !self.handler.registration.key_has_sequence || reservation.metadata.aggregate.is_none() {
             return Ok(false);
         }
         let found = context
             .store()
-            .is_key_reused(transaction.connection(), claim);
+            .is_key_reused(transaction.connection(), reservation);
         Box::pin(found).await.map_err(Error::database(CHECKING))
     }
 
@@ -152,7 +152,9 @@ impl<'a> KeyedMessage<'a> {
         context: &Context,
         connection: &mut dyn Session,
     ) -> Result<(), Error> {
-        let found = context.store().is_key_reused(connection, self.claim(None));
+        let found = context
+            .store()
+            .is_key_reused(connection, self.reservation(None));
         if found.await.map_err(Error::database(CHECKING))? {
             let metadata = &self.message.metadata;
             let (event_type, message_id) = (&metadata.event_type, metadata.message_id);

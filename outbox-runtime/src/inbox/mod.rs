@@ -17,7 +17,7 @@
 //! | `subscription/` | receives messages while the instance has its lease |
 //! | `pipeline/` | takes a message from its delivery to its acknowledgement |
 //! | `external_calls/` | makes the call that a handler needs before it runs |
-//! | `attempt/` | one transaction: claim the message, call the handler, commit, record the result |
+//! | `attempt/` | one transaction: reserve the key, call the handler, commit, record the result |
 //! | `sharing/` | loads and commits for many attempts together |
 //! | `prechecks/` | all checks between a new key and the user's code |
 //! | `admission/` | decides whether a message runs, waits or is parked |

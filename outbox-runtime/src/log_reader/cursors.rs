@@ -21,7 +21,7 @@ impl Cursor {
 
 /// The cursors on the outbox, lowest first.
 ///
-/// Shards that were claimed together start at their position. When a cursor reaches the next one, they are merged. So
+/// Shards that were acquired together start at their position. When a cursor reaches the next one, they are merged. So
 /// there is usually one.
 #[derive(Debug, Default)]
 pub(crate) struct Cursors {

@@ -15,11 +15,11 @@ pub(crate) struct Shards {
 #[derive(Debug)]
 struct OwnedShard {
     epoch: i64,
-    /// The position at the claim. All events up to it are published.
+    /// The position at the takeover. All events up to it are published.
     start: i64,
     /// The position in the database.
     stored: i64,
-    /// The highest id that was published or parked since the claim.
+    /// The highest id that was published or parked since the takeover.
     done: i64,
     /// See [`ShardLease::parkings`].
     parkings: i64,

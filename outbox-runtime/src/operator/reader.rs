@@ -13,8 +13,8 @@ use crate::service::{Service, store_read};
 #[cfg(feature = "contracts")]
 use crate::store::inspect::payloads::StoredPayload;
 use crate::store::{
-    BrokerKind, CallRow, Claim, ConsumerList, Error, FlowEvent, LogContent, LogRequest, Probe,
-    Receipt, ShardSet, Subscription,
+    BrokerKind, CallRow, ConsumerList, Error, FlowEvent, LogContent, LogRequest, Probe, Receipt,
+    Reservation, ShardSet, Subscription,
 };
 
 const READING_INBOX: &str = "reading the consumer's inbox";
@@ -129,8 +129,8 @@ impl Service {
         read!(self, calls_of_messages(ids))
     }
 
-    pub(super) async fn is_handled(&self, claim: Claim<'_>) -> Result<bool> {
-        Ok(read!(self, is_handled(claim))?.0)
+    pub(super) async fn is_handled(&self, reservation: Reservation<'_>) -> Result<bool> {
+        Ok(read!(self, is_handled(reservation))?.0)
     }
 
     pub(super) async fn message(&self, position: i64) -> Result<Option<Box<Message>>> {

@@ -192,7 +192,7 @@ impl Engine {
         self.publishing
             .finish(context, shards, &mut self.parking, result);
         if self.leases.is_limited() {
-            // The result decides whether to claim more shards or to release this one.
+            // The result decides whether to acquire more shards or to release this one.
             self.leases.renewal.run_now();
         }
     }
@@ -297,7 +297,7 @@ impl Engine {
     /// Distributes new rows to the lanes in memory, or behind the parked messages of their lane.
     fn distribute(&mut self) {
         for (epoch, row) in self.log.take_rows() {
-            // A shard that was lost and claimed again is read again.
+            // A shard that was lost and acquired again is read again.
             if self.shards.epoch(row.shard) == Some(epoch) {
                 self.distribute_row(epoch, row);
             }

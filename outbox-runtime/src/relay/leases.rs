@@ -108,7 +108,7 @@ impl Leases {
         self.renewal.is_due()
     }
 
-    /// Renews the lease, and claims free shards.
+    /// Renews the lease, and acquires free shards.
     pub(super) async fn renew(
         &mut self,
         context: &Context,
@@ -116,7 +116,7 @@ impl Leases {
         acceptance: Acceptance,
     ) -> Option<LeaseChanges> {
         let start = Instant::now();
-        let renewed = self.renew_and_claim(context, shards, acceptance, start);
+        let renewed = self.renew_and_acquire(context, shards, acceptance, start);
         match renewed.await {
             Ok(changes) => Some(changes),
             Err(error) => {
@@ -126,7 +126,7 @@ impl Leases {
         }
     }
 
-    async fn renew_and_claim(
+    async fn renew_and_acquire(
         &mut self,
         context: &Context,
         shards: &Shards,
@@ -141,14 +141,14 @@ impl Leases {
             // The shares of the others depend on it.
             context.service.signal(Signal::Released);
         }
-        // This is the limit that the others know. So they claim the shards that this relay releases.
+        // This is the limit that the others know. So they acquire the shards that this relay releases.
         let portion = match self.lease.report.max_shards {
             Some(most) => usize::from(most),
             None => fair_portion(SHARDS, &renewal),
         };
         let is_changed = self.update_limit(context, acceptance, &renewal);
-        let claim = self.claim_portion(context, shards, renewal, portion, renewed_at);
-        let mut changes = claim.await?;
+        let acquiring = self.acquire_portion(context, shards, renewal, portion, renewed_at);
+        let mut changes = acquiring.await?;
         if is_changed {
             // Report it at once.
             changes.next_end = Some(Duration::ZERO);
@@ -227,7 +227,7 @@ impl Leases {
         self.renewal.run_by(start + context.options.lease / 3);
     }
 
-    /// Renews the lease. If it had already ended, counts the shards that no other relay has claimed since.
+    /// Renews the lease. If it had already ended, counts the shards that no other relay has acquired since.
     async fn renew_lease(
         &self,
         context: &Context,
@@ -246,8 +246,8 @@ impl Leases {
         Ok((renewed_at, renewal))
     }
 
-    /// Claims free shards up to this relay's share, unless it has lost shards. Returns all changes since the last renewal.
-    async fn claim_portion(
+    /// Acquires free shards up to this relay's share, unless it has lost shards. Returns all changes since the last renewal.
+    async fn acquire_portion(
         &self,
         context: &Context,
         shards: &Shards,
@@ -256,16 +256,16 @@ impl Leases {
         renewed_at: Instant,
     ) -> Result<LeaseChanges, Error> {
         let lost = shards.lost(&renewal.shards);
-        // Includes shards whose claim succeeded although its answer was lost.
+        // Includes shards whose takeover succeeded although its answer was lost.
         let mut new = renewal.shards;
         let mut next_end = renewal.next_end;
         if !lost.is_empty() {
-            // Claims nothing now: if the claim failed, the caller would not learn about the lost shards and would
-            // continue to publish from them. The next renewal follows at once and claims others.
+            // Acquires nothing now: if the takeover failed, the caller would not learn about the lost shards and would
+            // continue to publish from them. The next renewal follows at once and acquires others.
             next_end = Some(Duration::ZERO);
         } else if let wanted @ 1.. = portion.saturating_sub(new.len()) {
-            let claim = self.claim(context, wanted);
-            new.extend(self.lease.in_time("claiming shards", claim).await?);
+            let acquiring = self.acquire(context, wanted);
+            new.extend(self.lease.in_time("claiming shards", acquiring).await?);
             // A relay that stands by does not count, and may still be releasing its shards.
             let others = renewal.others.max(usize::from(next_end.is_some()));
             check_shards_exist(context, new.len(), others);
@@ -284,11 +284,11 @@ impl Leases {
         })
     }
 
-    async fn claim(&self, context: &Context, most: usize) -> Result<Vec<ShardLease>, Error> {
+    async fn acquire(&self, context: &Context, most: usize) -> Result<Vec<ShardLease>, Error> {
         store_write!(
             context.service,
             "claiming shards",
-            claim_shards(context.instance, most)
+            acquire_shards(context.instance, most)
         )
     }
 

@@ -30,7 +30,7 @@
 //!
 //! A relay calls the publisher only while its lease is valid, and a call is cancelled when the
 //! lease expires. The relay measures this with its own monotonic clock, from before it sent the
-//! last renewal. Only the owner of a shard can change its position, in the epoch of its claim. So a
+//! last renewal. Only the owner of a shard can change its position, in the epoch of its takeover. So a
 //! relay that was frozen changes nothing.
 //!
 //! # Why no event is skipped or out of order
@@ -65,7 +65,7 @@
 //! A message to which no consumer group has subscribed is not a failure, even if the broker does not store it. It counts
 //! as published, and the health names its event type (`publishing/missing_subscriptions.rs`).
 //!
-//! While nothing is parked, this costs one statement after each claim of shards. Otherwise, it costs one query a second at
+//! While nothing is parked, this costs one statement after each takeover of shards. Otherwise, it costs one query a second at
 //! most, and one for each retry.
 
 mod backlog;

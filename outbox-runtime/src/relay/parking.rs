@@ -19,9 +19,9 @@
 //! # Why no event is lost and the order stays
 //!
 //! - Only the owner of a shard parks its events, in a transaction that locks the shard's row and checks its epoch. So
-//!   the transaction ends before another relay can claim the shard, or has no effect.
+//!   the transaction ends before another relay can acquire the shard, or has no effect.
 //! - A position passes parked events only after that transaction has committed.
-//! - A new owner reads which lanes are parked after its claim and before its first read of the outbox. Events of these
+//! - A new owner reads which lanes are parked after its takeover and before its first read of the outbox. Events of these
 //!   lanes that it reads again go behind the others, or are parked already.
 //! - After the decision to park, no message of the lane goes to the broker until the events are stored and due. If the
 //!   answer to a statement is lost, repeating it has no effect.

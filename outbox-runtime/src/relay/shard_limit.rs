@@ -1,8 +1,8 @@
 //! The limit on the shards of a relay that can't publish although others can. It gets the time as an argument.
 //!
-//! Such a relay releases its shards, so that others publish their events. After a pause, it claims a single one. The limit
+//! Such a relay releases its shards, so that others publish their events. After a pause, it acquires a single one. The limit
 //! ends when the broker accepts a message. After a failure, or if the shard has no new event for some time, the relay
-//! releases it and later claims another one.
+//! releases it and later acquires another one.
 
 use std::time::Duration;
 

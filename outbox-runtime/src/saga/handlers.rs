@@ -160,7 +160,7 @@ pub(crate) fn handle_timeout<S: Saga, DB: Backend>(call: HandlerCall<'_, DB>) ->
                     saga.save_step(step, true).await
                 }
                 // The history must not show it.
-                None => saga.unclaim(&due.inbox_key(message_id)).await,
+                None => saga.release_key(&due.inbox_key(message_id)).await,
             };
         result.map_err(HandlerError::transient)
     })

@@ -173,7 +173,8 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
         let (before, after) = split_at_deadline(behind, deadline);
         let is_deferred = is_held || !before.is_empty();
         if is_deferred {
-            self.unclaim(&parked_key(&self.row.key, message)).await?;
+            self.release_key(&parked_key(&self.row.key, message))
+                .await?;
         }
         let timeout = is_deferred.then_some(message);
         for message in before.iter().chain(timeout).chain(&after) {
@@ -229,23 +230,23 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
         self.save(events)
     }
 
-    /// Parks the message that the transaction has claimed, instead of handling it.
+    /// Parks the message whose key the transaction has reserved, instead of handling it.
     pub(super) async fn park(
         mut self,
         message: &Message,
         inbox_key: &str,
         wait: Option<&ParkedFailure>,
     ) -> Result<(), Error> {
-        self.unclaim(inbox_key).await?;
+        self.release_key(inbox_key).await?;
         self.add_to_lane(message, inbox_key, wait).await?;
         self.effects.is_parked = true;
         self.save(Vec::new())
     }
 
-    pub(super) async fn unclaim(&mut self, inbox_key: &str) -> Result<(), Error> {
+    pub(super) async fn release_key(&mut self, inbox_key: &str) -> Result<(), Error> {
         let (connection, store) = self.unit_of_work.store().await?;
         store
-            .unclaim(connection, &self.row.saga, inbox_key)
+            .release_key(connection, &self.row.saga, inbox_key)
             .await
             .map_err(Error::database(PARKING))
     }

@@ -13,7 +13,7 @@
 //! |---|---|
 //! | `TransactionStore`, `WriteStore` | transactions and commits |
 //! | `RelayStore`, `RestoreStore`, `ScheduleStore` | reading and protecting the log, and moving due events to it |
-//! | `InboxStore` | claiming messages |
+//! | `InboxStore` | reserving the keys of messages |
 //! | `ParkingStore`, `DeadLetterStore` | changing parked messages |
 //! | `LeaseStore`, `RetentionStore` | renewing leases, and removing finished rows |
 //! | `MigrationStore`, `AdminStore` | migrations, and checks at startup |
@@ -65,7 +65,6 @@ pub use driver::transaction::{Begin, ServerState, TransactionStore};
 pub use driver::value::Value;
 pub(crate) use error::{Cause, TRANSACTION_OVER, classify};
 pub use error::{ConflictMark, Error, ErrorClass, OnceError};
-pub use inbox::claims::{AttemptStep, Claim, ClaimResult, EarlierRow, InboxStore};
 pub use inbox::consumer_names::ConsumerNames;
 pub use inbox::consumers::{ConsumerList, HandlerKey, RegisteredHandler};
 pub(crate) use inbox::consumers::{MAX_UNSEEN, MIN_UPTIME, SEEN_INTERVAL};
@@ -73,6 +72,7 @@ pub(crate) use inbox::outcomes::AwaitedMessage;
 pub use inbox::outcomes::WaitOutcome;
 pub use inbox::pauses::PauseRow;
 pub(crate) use inbox::pauses::{FOLLOWS_PAUSES, PauseInstance};
+pub use inbox::reservations::{AttemptStep, EarlierRow, InboxStore, Reservation, ReserveResult};
 pub use inbox::running::RunningMessage;
 #[cfg(feature = "sequences")]
 pub(crate) use inbox::sequences::{NumberedMessage, StreamKey, StreamRequest, StreamRow};

@@ -76,7 +76,7 @@ pub struct UnitOfWork<'a, DB: Backend> {
     /// Whether an event was scheduled.
     pub(super) has_scheduled: bool,
     pub(super) saga: Option<SagaEffects>,
-    /// The request that the transaction has claimed, until its answer is staged.
+    /// The request whose key the transaction has reserved, until its answer is staged.
     pub(super) unanswered: Option<Uuid>,
     /// Whether the transaction belongs to the user.
     pub(super) is_joined: bool,

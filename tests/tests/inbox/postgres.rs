@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::support::*;
-use outbox_runtime::store::{Claim, ClaimResult, Dialect, InboxStore, Names};
+use outbox_runtime::store::{Dialect, InboxStore, Names, Reservation, ReserveResult};
 use outbox_tests::{DeliveryOutcome, MockSubscriber, message, postgres};
 use sqlx::postgres::PgPoolOptions;
 use sqlx::{Connection, Executor, Postgres};
@@ -64,7 +64,7 @@ async fn a_duplicate_does_not_abort_the_transaction() {
     let fixture = postgres().await;
     let message = message(&paid("a", 100), "order-1", 1);
     let store = Postgres::new_store(&Names::default());
-    let claim = Claim {
+    let reservation = Reservation {
         token: 0,
         consumer: "c",
         idempotency_key: "k",
@@ -74,11 +74,11 @@ async fn a_duplicate_does_not_abort_the_transaction() {
     let mut connection = fixture.pool.acquire().await.unwrap();
     let mut transaction = connection.begin().await.unwrap();
     for is_first in [true, false] {
-        let claimed = Postgres::claim(&mut transaction, &store, claim)
+        let reserved = Postgres::reserve_key(&mut transaction, &store, reservation)
             .await
             .unwrap();
-        assert_eq!(matches!(claimed, ClaimResult::First { .. }), is_first);
-        assert_eq!(claimed == ClaimResult::Duplicate, !is_first);
+        assert_eq!(matches!(reserved, ReserveResult::First { .. }), is_first);
+        assert_eq!(reserved == ReserveResult::Duplicate, !is_first);
     }
     transaction.execute("SELECT 1").await.unwrap();
     transaction.commit().await.unwrap();
@@ -156,7 +156,7 @@ mod slow {
         assert_eq!(balance(&fixture, "a").await, 100 * 101);
     }
 
-    /// The lane of a claim can become free during the query. That must not report a duplicate for a message
+    /// The lane of a reservation can become free during the query. That must not report a duplicate for a message
     /// that nobody has handled.
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     #[ignore = "needs PostgreSQL"]
@@ -179,20 +179,20 @@ mod slow {
         let (mut first, mut held) = (0, 0);
         for n in 0..3_000 {
             let key = n.to_string();
-            let claim = Claim {
+            let reservation = Reservation {
                 token: 0,
                 consumer: "c",
                 idempotency_key: &key,
                 lane: Some("lane"),
                 metadata: &message.metadata,
             };
-            match Postgres::claim(&mut connection, &store, claim)
+            match Postgres::reserve_key(&mut connection, &store, reservation)
                 .await
                 .unwrap()
             {
-                ClaimResult::First { .. } => first += 1,
-                ClaimResult::LaneParked => held += 1,
-                ClaimResult::Duplicate => panic!("{n} was never handled"),
+                ReserveResult::First { .. } => first += 1,
+                ReserveResult::LaneParked => held += 1,
+                ReserveResult::Duplicate => panic!("{n} was never handled"),
             }
         }
         toggling.abort();

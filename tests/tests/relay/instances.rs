@@ -341,16 +341,16 @@ mod without_a_lease {
         let connection = &mut *fixture.pool.acquire().await.unwrap();
         let (owner, lease) = (uuid::Uuid::now_v7(), Duration::from_secs(60));
         // PostgreSQL reports the foreign key.
-        let shards = store.claim_shards(connection, owner, 64).await;
+        let shards = store.acquire_shards(connection, owner, 64).await;
         assert!(shards.unwrap_or_default().is_empty());
-        let partitions = store.claim_partitions(connection, owner, 4, 4).await;
+        let partitions = store.acquire_partitions(connection, owner, 4, 4).await;
         assert!(partitions.unwrap_or_default().is_empty());
 
         let begin = store.begin_lease(connection, owner, Role::Relay, lease, None);
         begin.await.unwrap();
-        let shards = store.claim_shards(connection, owner, 64).await;
+        let shards = store.acquire_shards(connection, owner, 64).await;
         assert_eq!(shards.unwrap().len(), 64);
-        let partitions = store.claim_partitions(connection, owner, 4, 4).await;
+        let partitions = store.acquire_partitions(connection, owner, 4, 4).await;
         assert_eq!(partitions.unwrap().len(), 4);
     }
 }

@@ -621,7 +621,7 @@ async fn a_transaction_that_locks_shards_may_not_stay_idle() {
         .await
         .unwrap();
     let claimed = store
-        .claim_shards(&mut *transaction, relay, 1)
+        .acquire_shards(&mut *transaction, relay, 1)
         .await
         .unwrap();
     let anchor = Default::default();

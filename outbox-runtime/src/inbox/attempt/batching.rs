@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex, OnceLock};
 
 use tracing::{info, warn};
 
-use super::claim::Item;
+use super::reserve::Item;
 use crate::domain::Message;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;

@@ -5,8 +5,8 @@ use std::time::Duration;
 use tokio::time::timeout;
 use tracing::{Level, Span};
 
-use super::claim::{Item, Row};
 use super::loops::Loops;
+use super::reserve::{Item, Row};
 use super::running_handlers::RunningHandlers;
 use crate::domain::{CHAIN_HEADER, Message, MessageContext, MessageId};
 use crate::error::error_text;
@@ -62,7 +62,7 @@ impl HandlerCaller {
         }
     }
 
-    /// Calls a handler in the transaction that has claimed its messages, unless a message is late, early or expired.
+    /// Calls a handler in the transaction that has reserved the keys, unless a message is late, early or expired.
     /// `spans` are those of the messages of a group.
     #[cfg_attr(not(feature = "sequences"), allow(unused_variables, unused_mut))]
     pub(super) async fn call(

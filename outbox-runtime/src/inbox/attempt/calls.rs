@@ -7,8 +7,8 @@ use tracing::Span;
 
 use super::batching::Batching;
 use super::call::Called;
-use super::claim::{Item, Row};
 use super::record::Attempt;
+use super::reserve::{Item, Row};
 
 type Entry<'a, 'b> = (&'a Row<'a>, &'a mut Attempt<'b>);
 

@@ -6,14 +6,14 @@ use std::time::Duration;
 use tracing::Level;
 
 use super::calls::Calls;
-use super::claim::{Item, Row};
 use super::record::Attempt;
+use super::reserve::{Item, Row};
 use super::steps::Attempts;
 use crate::error::error_text;
 use crate::inbox::effect::Effect;
 use crate::inbox::keys::KeyedMessage;
 use crate::inbox::parking::dead;
-use crate::store::{Claim, Error, FailedRetry, MessageToPark};
+use crate::store::{Error, FailedRetry, MessageToPark, Reservation};
 use crate::unit_of_work::CommitProgress;
 
 const CAUSE: &str = "TRUNCATE, other DDL or COMMIT in the handler has stored only its first changes; remove that \
@@ -21,15 +21,15 @@ const CAUSE: &str = "TRUNCATE, other DDL or COMMIT in the handler has stored onl
 const CHECKING: &str = "checking whether a failed handler has committed";
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The claimed messages of an attempt whose effects are not completely written.
+/// An attempt's reservations for the messages whose effects are not completely written.
 #[derive(Default)]
-pub(super) struct OpenClaims {
-    claims: Vec<OpenClaim>,
+pub(super) struct OpenReservations {
+    reservations: Vec<OpenReservation>,
     /// Whether the database has refused the commit, because the transaction had ended.
     pub(super) is_commit_refused: bool,
 }
 
-struct OpenClaim {
+struct OpenReservation {
     /// Its index among the items.
     index: usize,
     key: String,
@@ -37,9 +37,9 @@ struct OpenClaim {
     is_called: bool,
 }
 
-impl OpenClaims {
+impl OpenReservations {
     pub(super) fn add(&mut self, index: usize, row: &Row<'_>) {
-        self.claims.push(OpenClaim {
+        self.reservations.push(OpenReservation {
             index,
             key: row.keyed().key.to_owned(),
             token: row.token,
@@ -49,19 +49,19 @@ impl OpenClaims {
 
     /// Notes that a call begins. It has the messages that no longer wait.
     pub(super) fn begin_call(&mut self, waiting: &Calls<'_, '_>) {
-        for claim in &mut self.claims {
-            claim.is_called = !waiting.has(claim.token);
+        for reservation in &mut self.reservations {
+            reservation.is_called = !waiting.has(reservation.token);
         }
     }
 
     /// Notes that a call is written, and has left the transaction open.
     pub(super) fn finish_call(&mut self, waiting: &Calls<'_, '_>) {
-        self.claims.retain(|claim| waiting.has(claim.token));
+        self.reservations.retain(|one| waiting.has(one.token));
     }
 
-    /// Whether a stored claim of a failed attempt can only come from an early commit.
+    /// Whether a stored reservation of a failed attempt can only come from an early commit.
     pub(super) fn needs_check(&self, progress: &CommitProgress) -> bool {
-        !self.claims.is_empty() && (self.is_commit_refused || !progress.is_committing())
+        !self.reservations.is_empty() && (self.is_commit_refused || !progress.is_committing())
     }
 }
 
@@ -70,30 +70,30 @@ impl Attempts {
     /// dead letters, and the other messages are parked.
     pub(super) async fn repair_early_commit(
         &self,
-        open: &OpenClaims,
+        open: &OpenReservations,
         items: &[Item<'_>],
         attempts: &mut [Attempt<'_>],
     ) -> bool {
-        let claims = open
-            .claims
+        let reservations = open
+            .reservations
             .iter()
-            .filter_map(|claim| Some((claim, items.get(claim.index)?)));
-        let claims = Vec::from_iter(claims);
-        let repair = self
-            .context
-            .service
-            .in_time(TIMEOUT, CHECKING, self.park_committed(&claims));
+            .filter_map(|one| Some((one, items.get(one.index)?)));
+        let reservations = Vec::from_iter(reservations);
+        let repair =
+            self.context
+                .service
+                .in_time(TIMEOUT, CHECKING, self.park_committed(&reservations));
         let is_committed = repair.await.unwrap_or_else(|error| {
             self.context
                 .health
                 .log(Level::WARN, CHECKING, error_text::of_error(&error));
             false
         });
-        for (claim, item) in claims.into_iter().filter(|_| is_committed) {
-            if let Some(attempt) = attempts.get_mut(claim.index) {
+        for (reservation, item) in reservations.into_iter().filter(|_| is_committed) {
+            if let Some(attempt) = attempts.get_mut(reservation.index) {
                 attempt.effect = Effect::Parked;
             }
-            if claim.is_called {
+            if reservation.is_called {
                 let consumer = item.handler.registration.consumer;
                 self.parking
                     .count_failure(consumer, item.message, &dead(CAUSE.to_owned()));
@@ -102,17 +102,20 @@ impl Attempts {
         is_committed
     }
 
-    async fn park_committed(&self, claims: &[(&OpenClaim, &Item<'_>)]) -> Result<bool, Error> {
+    async fn park_committed(
+        &self,
+        reservations: &[(&OpenReservation, &Item<'_>)],
+    ) -> Result<bool, Error> {
         let store = self.context.store();
         let mut transaction = self.context.connections.begin_checked().await?;
-        for (open, item) in claims {
+        for (open, item) in reservations {
             let keyed = KeyedMessage::new(item.handler, item.message, &open.key);
-            let claim = Claim {
+            let reservation = Reservation {
                 token: open.token,
-                ..keyed.claim(None)
+                ..keyed.reservation(None)
             };
-            let undo = store.undo_claim(transaction.connection(), claim, item.parked);
-            // A commit stores all claims or none.
+            let undo = store.undo_reservation(transaction.connection(), reservation, item.parked);
+            // A commit stores all reservations or none.
             if !undo.await.map_err(Error::database(CHECKING))? {
                 return Ok(false);
             }
@@ -133,7 +136,11 @@ impl Attempts {
                 (None, failure) => {
                     let to_park = MessageToPark {
                         failure: failure.as_ref(),
-                        ..MessageToPark::untried(claim.consumer, Some(&open.key), item.message)
+                        ..MessageToPark::untried(
+                            reservation.consumer,
+                            Some(&open.key),
+                            item.message,
+                        )
                     };
                     self.parking.park_in(&mut transaction, to_park).await?;
                 }

@@ -1,12 +1,12 @@
 //! An attempt handles one message or a batch for one consumer, in one transaction. `steps.rs` has its steps:
 //!
-//! 1. **Claim.** Insert the inbox rows, which show whether a message is a duplicate (`claim.rs`). New ones pass
+//! 1. **Reserve.** Insert the inbox rows, which show whether a message is a duplicate (`reserve.rs`). New ones pass
 //!    `inbox/prechecks/`.
 //! 2. **Call** each handler in this transaction, and cancel it at its timeout (`call.rs`).
 //! 3. **Commit** the inbox rows, the handlers' changes and their events.
 //! 4. **Record** the result in the spans, the log, the metrics and the circuit (`record.rs`).
 //!
-//! Under a backlog, `shared.rs` calls first, and claims with a commit that other messages share.
+//! Under a backlog, `shared.rs` calls first, and reserves the key with a commit that other messages share.
 //!
 //! `batching.rs` decides which messages are in one attempt, and `calls.rs` which are in one call. `loops.rs` finds
 //! handlers that trigger themselves. `early_commit.rs` repairs an attempt whose handler has committed its inbox row.
@@ -14,13 +14,13 @@
 mod batching;
 mod call;
 mod calls;
-mod claim;
 mod early_commit;
 mod loops;
 mod record;
+mod reserve;
 mod running_handlers;
 mod shared;
 mod steps;
 
-pub(crate) use self::claim::Item;
+pub(crate) use self::reserve::Item;
 pub(crate) use self::steps::Attempts;

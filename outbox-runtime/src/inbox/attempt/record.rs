@@ -1,7 +1,7 @@
 use tokio::time::Instant;
 use tracing::{Level, Span, debug};
 
-use super::claim::Item;
+use super::reserve::Item;
 use crate::error::error_text;
 use crate::inbox::admission::Ticket;
 use crate::inbox::context::Context;

@@ -1,6 +1,6 @@
-//! The attempt of a message that shares its commit: call the handler first, and claim with the commit.
+//! The attempt of a message that shares its commit: call the handler first, and reserve the key with the commit.
 //!
-//! Whenever its unit of work asks for a transaction of its own, the message is claimed in a new one. If that shows a
+//! Whenever its unit of work asks for a transaction of its own, the key is reserved in a new one. If that shows a
 //! duplicate or a parked lane, the handler is cancelled, and an ordinary attempt follows.
 
 use std::sync::Arc;
@@ -10,9 +10,9 @@ use tokio::time::Instant;
 use tracing::Instrument;
 
 use super::call::Called;
-use super::claim::Item;
-use super::early_commit::OpenClaims;
+use super::early_commit::OpenReservations;
 use super::record::Attempt;
+use super::reserve::Item;
 use super::steps::{Attempts, End};
 use crate::fault::Point;
 use crate::inbox::admission::{Ticket, Work};
@@ -21,7 +21,7 @@ use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
 use crate::inbox::sharing::{Checked, InboxRow, Outcome};
 use crate::service::{WriteTransaction, fault_point};
-use crate::store::{ClaimResult, Error};
+use crate::store::{Error, ReserveResult};
 use crate::unit_of_work::{CommitProgress, Footprint, Leaving, WrittenChanges};
 
 /// The transaction of a message, which begins when its unit of work asks for it.
@@ -37,8 +37,8 @@ struct LateTransaction<'a> {
 /// Why an attempt ends without the commit of its handler.
 enum Stop {
     Failed(Failure),
-    /// The late claim has had this result.
-    Unclaimed(ClaimResult),
+    /// The late reservation has had this result.
+    NotReserved(ReserveResult),
     /// It needs a transaction, but its consumer may not run now.
     NotAdmitted,
 }
@@ -68,8 +68,8 @@ impl Attempts {
         }
         let result = match result {
             Ok(()) => Ok(()),
-            Err(Stop::Unclaimed(ClaimResult::Duplicate)) if is_in_doubt => Ok(()),
-            Err(Stop::Unclaimed(_)) => {
+            Err(Stop::NotReserved(ReserveResult::Duplicate)) if is_in_doubt => Ok(()),
+            Err(Stop::NotReserved(_)) => {
                 sharing.choice.was_alone(item.handler);
                 return Ok(false);
             }
@@ -152,7 +152,7 @@ impl Attempts {
 impl LateTransaction<'_> {
     async fn commit(&mut self, called: Called) -> Result<(), Stop> {
         let end = &mut End {
-            open: &mut OpenClaims::default(),
+            open: &mut OpenReservations::default(),
             progress: self.progress,
             connected_at: None,
         };
@@ -190,26 +190,26 @@ fn leaving(context: Arc<Context>, row: Arc<InboxRow>) -> (Leaving, oneshot::Rece
     let (refuse, refusal) = oneshot::channel();
     let leaving: Leaving = Box::new(move || {
         Box::pin(async move {
-            let claimed = claim_late(&context, &row).await;
-            claimed.map_err(|stop| drop(refuse.send(stop))).ok()
+            let reserved = reserve_late(&context, &row).await;
+            reserved.map_err(|stop| drop(refuse.send(stop))).ok()
         })
     });
     (leaving, refusal)
 }
 
-async fn claim_late(context: &Context, row: &InboxRow) -> Result<WriteTransaction, Stop> {
+async fn reserve_late(context: &Context, row: &InboxRow) -> Result<WriteTransaction, Stop> {
     let mut transaction = context.connections.begin_checked().await?;
-    let claim = context
+    let reserving = context
         .store()
-        .claim(transaction.connection(), row.claim(&row.key));
-    match claim
+        .reserve_key(transaction.connection(), row.reservation(&row.key));
+    match reserving
         .await
         .inspect_err(|error| context.service.notice(error))?
     {
-        ClaimResult::First { process } => {
+        ReserveResult::First { process } => {
             let _ = process.map(|number| row.process.set(number));
             Ok(transaction)
         }
-        result => Err(Stop::Unclaimed(result)),
+        result => Err(Stop::NotReserved(result)),
     }
 }

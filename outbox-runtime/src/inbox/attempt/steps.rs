@@ -16,9 +16,9 @@ use tracing::{Instrument, Span};
 use super::batching::{Batching, sort};
 use super::call::{Called, HandlerCaller};
 use super::calls::Calls;
-use super::claim::{Item, Row, claim};
-use super::early_commit::OpenClaims;
+use super::early_commit::OpenReservations;
 use super::record::Attempt;
+use super::reserve::{Item, Row, reserve};
 use crate::domain::Message;
 use crate::inbox::admission::{Admission, Ticket};
 use crate::inbox::context::Context;
@@ -31,7 +31,7 @@ use crate::inbox::parking::Parking;
 use crate::inbox::prechecks::{AddedHandlers, Prechecks, Verdict};
 use crate::inbox::sharing::Sharing;
 use crate::service::{AfterCommit, WriteTransaction, dead_connection};
-use crate::store::{ClaimResult, Error, MessageToPark, ParkResult};
+use crate::store::{Error, MessageToPark, ParkResult, ReserveResult};
 use crate::unit_of_work::{CommitProgress, WrittenChanges};
 
 /// Maximum time for which a batch of grouped handlers waits for a row. It holds many others, in no order that the rest of
@@ -51,7 +51,7 @@ pub(crate) struct Attempts {
 
 /// What the commit of an attempt needs and reports.
 pub(super) struct End<'a> {
-    pub(super) open: &'a mut OpenClaims,
+    pub(super) open: &'a mut OpenReservations,
     pub(super) progress: &'a CommitProgress,
     /// When the connection left the pool, if it can be kept.
     pub(super) connected_at: Option<Instant>,
@@ -99,7 +99,7 @@ impl Attempts {
             [only] => only.span.clone(),
             _ => Span::none(),
         };
-        let (mut open, progress) = (OpenClaims::default(), CommitProgress::default());
+        let (mut open, progress) = (OpenReservations::default(), CommitProgress::default());
         let steps =
             Box::pin(self.steps(ticket, items, &mut attempts, taken_in, &mut open, &progress));
         let mut result = self.guarded(steps, span).await;
@@ -180,20 +180,20 @@ impl Attempts {
         result
     }
 
-    /// Claims, calls and commits, and sets the effects of the attempts.
+    /// Reserves the keys, calls and commits, and sets the effects of the attempts.
     async fn steps(
         &self,
         ticket: &Ticket<'_>,
         items: &[Item<'_>],
         attempts: &mut [Attempt<'_>],
         taken_in: Option<WriteTransaction>,
-        open: &mut OpenClaims,
+        open: &mut OpenReservations,
         progress: &CommitProgress,
     ) -> Result<(), Failure> {
         let expects_duplicates = &self.admission.crashes.expects_duplicates;
         let keys = self.sharing.as_ref().map(|sharing| &sharing.keys);
         // It waits if another instance is running the handler of one of the messages.
-        let claiming = pin!(claim(
+        let reserving = pin!(reserve(
             &self.context,
             items,
             taken_in,
@@ -203,12 +203,12 @@ impl Attempts {
         let consumer = items
             .first()
             .map_or("", |one| one.handler.registration.consumer);
-        let Some(mut claimed) = self.admission.note_if_slow(consumer, claiming).await? else {
+        let Some(mut reserved) = self.admission.note_if_slow(consumer, reserving).await? else {
             return Ok(());
         };
-        let mut transaction = claimed.transaction;
+        let mut transaction = reserved.transaction;
         let calls = self
-            .verify(&mut transaction, &mut claimed.rows, attempts, open)
+            .verify(&mut transaction, &mut reserved.rows, attempts, open)
             .await?;
         let is_batch = items.len() > 1;
         if let Some(item) = items
@@ -227,19 +227,19 @@ impl Attempts {
         let end = End {
             open,
             progress,
-            connected_at: claimed.connected_at,
+            connected_at: reserved.connected_at,
         };
         self.call_each(ticket, transaction, calls, is_batch, end)
             .await
     }
 
-    /// Returns the calls for those of the claimed messages that need their handler.
+    /// Returns the calls for the messages that have a reservation and need their handler.
     async fn verify<'a, 'b: 'a, 'r: 'a>(
         &'a self,
         transaction: &mut WriteTransaction,
         rows: &'a mut [Row<'r>],
         attempts: &'a mut [Attempt<'b>],
-        open: &mut OpenClaims,
+        open: &mut OpenReservations,
     ) -> Result<Calls<'a, 'b>, Failure> {
         let (context, mut calls) = (&*self.context, Calls::new(&self.batching));
         let new = rows.iter().filter(|row| row.is_new());
@@ -253,7 +253,7 @@ impl Attempts {
         let mut verdicts = self.prechecks.run(transaction, &new).await?.into_iter();
         for (index, (row, attempt)) in rows.iter_mut().zip(attempts).enumerate() {
             let (consumer, key) = (row.item.handler.registration.consumer, row.keyed().key);
-            if row.result == ClaimResult::LaneParked {
+            if row.result == ReserveResult::LaneParked {
                 let to_park = MessageToPark::untried(consumer, Some(key), row.item.message);
                 let parked = Box::pin(self.parking.park_in(transaction, to_park)).await?;
                 if matches!(parked, ParkResult::First | ParkResult::Behind) {
@@ -264,11 +264,11 @@ impl Attempts {
                 Some(Verdict::Run(replacement)) => row.replacement = replacement,
                 Some(Verdict::Duplicate) | None => continue,
                 Some(Verdict::Dropped) => {
-                    let unclaimed =
+                    let released =
                         context
                             .store()
-                            .unclaim(transaction.connection(), consumer, key);
-                    Box::pin(unclaimed)
+                            .release_key(transaction.connection(), consumer, key);
+                    Box::pin(released)
                         .await
                         .map_err(Error::database("dropping a message"))?;
                     continue;

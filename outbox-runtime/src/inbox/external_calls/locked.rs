@@ -86,14 +86,14 @@ impl ExternalCalls {
     ) -> Result<CallRow, sqlx::Error> {
         let (taken, store) = (pending.taken, self.context.store());
         let keyed = KeyedMessage::new(pending.handler, &taken.message, &pending.idempotency_key);
-        let claim = keyed.claim(None);
+        let reservation = keyed.reservation(None);
         let message_id = taken.message.metadata.message_id.as_uuid();
         let key = first_call_key(&self.context.handlers.group, pending.call.name, message_id);
         let id = match taken.call_id {
             Some(id) => id,
             None => {
                 store
-                    .add_call(connection, pending.call.name, claim, key)
+                    .add_call(connection, pending.call.name, reservation, key)
                     .await?
             }
         };

@@ -100,8 +100,10 @@ impl ExternalCalls {
         let (context, store) = (&self.context, self.context.store());
         let idempotency_key = key_of_parked(context, transaction, handler, taken).await?;
         let keyed = KeyedMessage::new(handler, &taken.message, &idempotency_key);
-        let claim = keyed.claim(None);
-        let (is_handled, _) = store.is_handled(transaction.connection(), claim).await?;
+        let reservation = keyed.reservation(None);
+        let (is_handled, _) = store
+            .is_handled(transaction.connection(), reservation)
+            .await?;
         if is_handled {
             return Ok(None);
         }

@@ -2,7 +2,7 @@
 //!
 //! The inbox recognises them, unless retention has removed their keys. Such a message becomes a dead letter, until an
 //! operator decides about its replay (`crate::incidents`). Only marked messages (`replay_tracker.rs`) without a key
-//! need a statement. It runs after the claim, so it sees a retention that has just removed the key.
+//! need a statement. It runs after the key is reserved, so it sees a retention that has just removed the key.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};

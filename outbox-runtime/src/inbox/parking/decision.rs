@@ -45,7 +45,7 @@ impl EarlierAttempts {
 
     pub(crate) fn after_failure(&mut self, failure: &Failure) -> AfterFailure {
         if failure.is_in_doubt && !self.is_in_doubt {
-            // The next claim waits for the end of this transaction, and shows whether it was committed.
+            // The next reservation waits for the end of this transaction, and shows whether it was committed.
             self.is_in_doubt = true;
             return AfterFailure::Repeat(Duration::ZERO);
         }

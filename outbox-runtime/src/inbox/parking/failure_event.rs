@@ -18,7 +18,7 @@ use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
 use crate::service::WriteTransaction;
-use crate::store::{CallRow, CallState, ClaimResult, EncodedEvent, Error, FailureRow, Signal};
+use crate::store::{CallRow, CallState, EncodedEvent, Error, FailureRow, ReserveResult, Signal};
 use crate::telemetry::metrics::EVENTS;
 
 /// The number of failure events of one handler in a chain of causes. A saga may try a second card, but a loop ends.
@@ -153,14 +153,18 @@ impl Parking {
         let Ok(key) = key else {
             return Ok(Err("the message has no idempotency key".to_owned()));
         };
-        let claim = KeyedMessage::new(handler, dead.message, &key).claim(None);
-        if store.claim(transaction.connection(), claim).await? == ClaimResult::Duplicate {
+        let reservation = KeyedMessage::new(handler, dead.message, &key).reservation(None);
+        if store
+            .reserve_key(transaction.connection(), reservation)
+            .await?
+            == ReserveResult::Duplicate
+        {
             return Ok(Err("its idempotency key is already in the inbox".to_owned()));
         }
         let written = self.write_event(transaction, &cause, &*event).await?;
         if written.is_err() {
-            let unclaimed = store.unclaim(transaction.connection(), claim.consumer, &key);
-            unclaimed.await.map_err(Error::database(RECORDING))?;
+            let released = store.release_key(transaction.connection(), reservation.consumer, &key);
+            released.await.map_err(Error::database(RECORDING))?;
         }
         Ok(written)
     }

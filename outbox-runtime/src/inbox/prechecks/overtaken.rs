@@ -81,13 +81,13 @@ impl AddedHandlers {
         })
     }
 
-    /// `claimed` has all messages whose keys the transaction may have inserted.
+    /// `reserved` has all messages whose keys the transaction may have inserted.
     pub(super) async fn is_overtaken(
         &self,
         context: &Context,
         transaction: &mut WriteTransaction,
         keyed: KeyedMessage<'_>,
-        claimed: &[KeyedMessage<'_>],
+        reserved: &[KeyedMessage<'_>],
     ) -> Result<bool, Error> {
         let (handler, event) = (keyed.handler, &keyed.message.metadata);
         let Some(added) = self.added_after(handler, event) else {
@@ -97,7 +97,7 @@ impl AddedHandlers {
         if last.1 <= start {
             let (group, keys) = (
                 &context.handlers.group,
-                Vec::from_iter(claimed.iter().map(|one| one.key)),
+                Vec::from_iter(reserved.iter().map(|one| one.key)),
             );
             let ids =
                 context

@@ -1,5 +1,5 @@
 //! The checks of handlers with `sequence` or `expires_after`. They run in the transaction of an attempt, between the
-//! claim and the call. `rules.rs` has the decisions, without I/O.
+//! reservation of the key and the call. `rules.rs` has the decisions, without I/O.
 //!
 //! An early message moves to a lane that is named after its stream and its number. In the lane of its aggregate, the
 //! missing message would be parked behind it. It is retried like a failed message, and its predecessor makes it due.
@@ -39,8 +39,8 @@ enum Number {
     Refused(Effect),
 }
 
-/// Checks a claimed message. Returns the effect of its attempt if the handler must not be called. `parked_in` is the
-/// lane from which the message was taken.
+/// Checks a message whose key is reserved. Returns the effect of its attempt if the handler must not be called.
+/// `parked_in` is the lane from which the message was taken.
 pub(super) async fn check(
     context: &Context,
     connection: &mut dyn Session,
@@ -140,7 +140,9 @@ async fn park_early(
 ) -> Result<Effect, sqlx::Error> {
     let (store, options) = (context.store(), &context.options);
     store.expect_early(connection, key, number).await?;
-    store.unclaim(connection, key.consumer, keyed.key).await?;
+    store
+        .release_key(connection, key.consumer, keyed.key)
+        .await?;
     let policy = options.policy(key.consumer);
     let delay = policy.retry_after(false, 1, Duration::ZERO, options.backoff);
     let failure = ParkedFailure {

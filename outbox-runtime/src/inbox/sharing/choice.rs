@@ -1,7 +1,7 @@
 //! Whether a message shares its commit. It has no I/O.
 //!
 //! A handler shares only after it has committed a change that could have been shared. So one with its own SQL, or with
-//! effects only outside of the database, always claims its key before it is called.
+//! effects only outside of the database, always reserves its key before it is called.
 //!
 //! A message shares its commit if all of this holds:
 //!

@@ -16,7 +16,7 @@ use super::{InboxRow, MAX_IDLE, Open, SHARING, Sharing};
 use crate::inbox::typed::TypedWork;
 use crate::lock::lock;
 use crate::service::AfterCommit;
-use crate::store::{ClaimResult, Error};
+use crate::store::{Error, ReserveResult};
 use crate::unit_of_work::PendingRows;
 
 /// A commit starts with this number of members, or with a third of `prefetch`.
@@ -109,7 +109,7 @@ impl Sharing {
     }
 
     async fn commit_all(&self, mut members: Vec<Ready>, kept: &mut Option<Open>) {
-        // The claims of a consumer are one statement.
+        // The reservations of a consumer are one statement.
         members.sort_by_key(|one| one.row.consumer);
         let (mut parts, mut failures) = (vec![members], 0);
         while let Some(mut part) = parts.pop() {
@@ -141,7 +141,7 @@ impl Sharing {
         }
     }
 
-    /// Finishes and removes the members whose claim fails.
+    /// Finishes and removes the members whose reservation fails.
     async fn commit_part(
         &self,
         members: &mut Vec<Ready>,
@@ -153,17 +153,20 @@ impl Sharing {
         let mut server_process = None;
         *can_halve = true;
         let write = async {
-            let claims = Vec::from_iter(members.iter().map(|one| one.row.claim(&one.row.key)));
-            let results = store.claim_all(transaction.connection(), &claims).await?;
+            let reservations =
+                Vec::from_iter(members.iter().map(|one| one.row.reservation(&one.row.key)));
+            let results = store
+                .reserve_keys(transaction.connection(), &reservations)
+                .await?;
             server_process = results.iter().find_map(|result| match result {
-                ClaimResult::First { process } => *process,
+                ReserveResult::First { process } => *process,
                 _ => None,
             });
             let mut results = results.into_iter();
-            let unclaimed = members.extract_if(.., |_| {
-                !matches!(results.next(), Some(ClaimResult::First { .. }))
+            let refused = members.extract_if(.., |_| {
+                !matches!(results.next(), Some(ReserveResult::First { .. }))
             });
-            unclaimed.for_each(|one| one.finish(Outcome::Refused));
+            refused.for_each(|one| one.finish(Outcome::Refused));
             let units = members.iter_mut().map(|one| &mut *one.work).collect();
             self.group.write(&mut transaction, units).await
         };

@@ -24,7 +24,7 @@ pub(crate) struct KeysInUse {
 struct KeyUse {
     holders: usize,
     /// Whether an attempt with its own transaction has had the key.
-    was_claimed: bool,
+    was_reserved: bool,
     is_exclusive: bool,
 }
 
@@ -37,7 +37,7 @@ pub(crate) struct HeldKey<'a> {
 impl KeysInUse {
     /// Holds a key that no other attempt has. Others don't wait for it yet, because they may have the permit that the
     /// holder needs.
-    pub(super) fn reserve(&self, consumer: &str, key: &str) -> Option<HeldKey<'_>> {
+    pub(super) fn hold_if_free(&self, consumer: &str, key: &str) -> Option<HeldKey<'_>> {
         let hash = self.hasher.hash_one((consumer, key));
         match lock(&self.uses).entry(hash) {
             Entry::Vacant(entry) => entry.insert(KeyUse::default()).holders = 1,
@@ -56,7 +56,7 @@ impl KeysInUse {
                 ..
             } = lock(&self.uses).entry(hash).or_default()
             {
-                (used.holders, used.was_claimed) = (used.holders + 1, true);
+                (used.holders, used.was_reserved) = (used.holders + 1, true);
                 return HeldKey { all: self, hash };
             }
             released.await;
@@ -65,12 +65,12 @@ impl KeysInUse {
 }
 
 impl HeldKey<'_> {
-    /// Makes others wait. Returns `false` if one has had the key since it was reserved.
+    /// Makes others wait. Returns `false` if one has had the key since this hold began.
     pub(super) fn make_exclusive(&mut self) -> bool {
         lock(&self.all.uses)
             .get_mut(&self.hash)
             .is_some_and(|used| {
-                used.is_exclusive = !used.was_claimed;
+                used.is_exclusive = !used.was_reserved;
                 used.is_exclusive
             })
     }
@@ -98,8 +98,10 @@ mod tests {
     #[test]
     fn an_attempt_waits_for_a_running_handler_with_its_key() {
         let keys = KeysInUse::default();
-        let mut shared = keys.reserve("billing", "7").unwrap();
-        assert!(keys.reserve("billing", "7").is_none() && keys.reserve("mail", "7").is_some());
+        let mut shared = keys.hold_if_free("billing", "7").unwrap();
+        assert!(
+            keys.hold_if_free("billing", "7").is_none() && keys.hold_if_free("mail", "7").is_some()
+        );
         assert!(shared.make_exclusive());
         let mut own = pin!(keys.hold("billing", "7"));
         assert!(own.as_mut().now_or_never().is_none());
@@ -111,7 +113,7 @@ mod tests {
     #[test]
     fn an_attempt_outdates_an_earlier_check_of_its_key() {
         let keys = KeysInUse::default();
-        let mut shared = keys.reserve("billing", "7").unwrap();
+        let mut shared = keys.hold_if_free("billing", "7").unwrap();
         drop(keys.hold("billing", "7").now_or_never().unwrap());
         assert!(!shared.make_exclusive());
     }

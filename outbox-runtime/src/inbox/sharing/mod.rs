@@ -34,7 +34,7 @@ use super::typed::TypedGroup;
 use crate::domain::{Message, Metadata};
 use crate::lock::lock;
 use crate::service::{WriteTransaction, dead_connection};
-use crate::store::{Claim, Error};
+use crate::store::{Error, Reservation};
 use crate::unit_of_work::PendingCommits;
 
 /// Not 0, because inserts also wait for the short lock under which a table grows.
@@ -62,7 +62,7 @@ pub(crate) struct Sharing {
     has_ready: Notify,
 }
 
-/// The claim of a message, for the tasks that can't borrow it.
+/// The reservation of a message, for the tasks that can't borrow it.
 pub(crate) struct InboxRow {
     consumer: &'static str,
     pub(crate) key: String,
@@ -108,7 +108,7 @@ impl Sharing {
     /// Returns `None` if the message needs a transaction of its own, which also recognises duplicates.
     pub(crate) async fn check(&self, handler: Handler, message: &Message) -> Option<Checked<'_>> {
         let (consumer, key) = (handler.registration.consumer, handler.key(message).ok()?);
-        let held = self.keys.reserve(consumer, &key)?;
+        let held = self.keys.hold_if_free(consumer, &key)?;
         let row = Arc::new(InboxRow {
             consumer,
             former_key: KeyedMessage::new(handler, message, &key).former_key(),
@@ -188,8 +188,8 @@ impl Checked<'_> {
 }
 
 impl InboxRow {
-    pub(crate) fn claim<'a>(&'a self, key: &'a str) -> Claim<'a> {
-        Claim {
+    pub(crate) fn reservation<'a>(&'a self, key: &'a str) -> Reservation<'a> {
+        Reservation {
             consumer: self.consumer,
             idempotency_key: key,
             lane: Some(&self.lane),

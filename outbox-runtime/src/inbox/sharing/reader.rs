@@ -87,15 +87,15 @@ impl Sharing {
         if checks.is_empty() {
             return Ok(());
         }
-        let mut claims = Vec::with_capacity(checks.len());
+        let mut reservations = Vec::with_capacity(checks.len());
         for (row, _) in &checks {
-            claims.push(row.claim(&row.key));
-            claims.extend(row.former_key.as_ref().map(|key| row.claim(key)));
+            reservations.push(row.reservation(&row.key));
+            reservations.extend(row.former_key.as_ref().map(|key| row.reservation(key)));
         }
         let are_new = self
             .context
             .store()
-            .are_new(transaction.connection(), &claims)
+            .are_new(transaction.connection(), &reservations)
             .await;
         let mut are_new = are_new.map_err(Error::database(SHARING))?.into_iter();
         for (row, answer) in checks {

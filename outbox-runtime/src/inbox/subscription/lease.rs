@@ -74,7 +74,7 @@ impl<'a> InstanceLease<'a> {
         }
     }
 
-    /// Renews the lease until the consumer stops, and sends claimed partitions to `begin`. `finished` signals that the
+    /// Renews the lease until the consumer stops, and sends acquired partitions to `begin`. `finished` signals that the
     /// last message of a partition is finished.
     pub(crate) async fn run(&mut self, begin: &mpsc::Sender<OwnedPartition>, finished: &Notify) {
         let stop = &self.context.stop;
@@ -167,7 +167,7 @@ impl<'a> InstanceLease<'a> {
         }
     }
 
-    /// Renews the lease if it is due, adopts the current list of consumers, and claims or stops partitions, so that all
+    /// Renews the lease if it is due, adopts the current list of consumers, and acquires or stops partitions, so that all
     /// instances own about the same number.
     async fn renew(&mut self, begin: &mpsc::Sender<OwnedPartition>) -> Result<(), Error> {
         if self.next_renewal > Instant::now() {
@@ -190,8 +190,8 @@ impl<'a> InstanceLease<'a> {
         let portion = fair_portion(self.partitions.all, &renewal);
         let mut owned = std::mem::take(&mut renewal.partitions);
         if let wanted @ 1.. = portion.saturating_sub(owned.len()) {
-            let claim = self.partitions.claim(&self.lease, wanted);
-            owned.extend(self.lease.in_time(RENEWING, claim).await?);
+            let acquiring = self.partitions.acquire(&self.lease, wanted);
+            owned.extend(self.lease.in_time(RENEWING, acquiring).await?);
         }
         self.lease.log_wait(
             portion.saturating_sub(owned.len()),

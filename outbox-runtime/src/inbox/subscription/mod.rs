@@ -3,7 +3,7 @@
 //! 1. `registration.rs` registers the handlers in the database, and waits until all instances know them. So programs
 //!    with different handlers run side by side. `announcement.rs` does it for a process without consumers, and
 //!    `history.rs` for a consumer that starts with past events.
-//! 2. `lease.rs` renews the lease of the instance. If the broker does not assign partitions, it also claims some
+//! 2. `lease.rs` renews the lease of the instance. If the broker does not assign partitions, it also acquires some
 //!    (`partitions.rs`).
 //! 3. While the lease is valid, `event_filter.rs` has the event types to subscribe to.
 //! 4. `opener.rs` subscribes, unless the group belongs to another database (`ownership.rs`).

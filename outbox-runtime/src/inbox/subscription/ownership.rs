@@ -25,7 +25,7 @@ const MIN_TIMEOUT: Duration = Duration::from_secs(5);
 /// Interval of checks whether the readers of another inbox have left.
 const POLL: Duration = Duration::from_millis(250);
 
-const CLAIMING: &str = "claiming the consumer group";
+const TAKING_OVER: &str = "claiming the consumer group";
 
 /// Why an instance does not read.
 #[derive(Debug, Clone, thiserror::Error)]
@@ -156,7 +156,7 @@ impl GroupOwnership {
         let (label, is_new) = match state.label {
             Some(label) => (label, false),
             None => service
-                .unless_lost(CLAIMING, self.read_label(mark))
+                .unless_lost(TAKING_OVER, self.read_label(mark))
                 .await
                 .map_err(failed)?,
         };
@@ -171,10 +171,13 @@ impl GroupOwnership {
         if state.label.is_none() {
             let since = label.since.to_string();
             let stored = service.store_mark(mark, &since);
-            match service.unless_lost(CLAIMING, stored).await {
+            match service.unless_lost(TAKING_OVER, stored).await {
                 Err(error) if error.is_transient() => return Err(failed(error)),
                 // A role that can't write incidents can still handle messages.
-                Err(error) => warn!(reason = error_text::of_error(&error), "{CLAIMING} failed"),
+                Err(error) => warn!(
+                    reason = error_text::of_error(&error),
+                    "{TAKING_OVER} failed"
+                ),
                 Ok(()) => {}
             }
             state.label = Some(label);
@@ -204,9 +207,9 @@ impl GroupOwnership {
             self.context.store(),
         );
         let times = store.inbox_times(&mut *connection).await;
-        let (registered_at, now) = times.map_err(Error::database(CLAIMING))?;
+        let (registered_at, now) = times.map_err(Error::database(TAKING_OVER))?;
         let marks = store.read_marks(&mut *connection).await;
-        let marks = marks.map_err(Error::database(CLAIMING))?;
+        let marks = marks.map_err(Error::database(TAKING_OVER))?;
         let id = registered_at.unsigned_abs();
         let is_of_older_release = marks.has_stream() && !marks.has_reader();
         let known = marks.get(mark).and_then(|since| since.parse().ok());

@@ -47,7 +47,7 @@ pub(crate) struct OwnedPartition {
     pub(crate) stop: CancellationToken,
     /// Set when all its messages are finished.
     pub(crate) finished: CancellationToken,
-    /// It counts from the claim until the partition is free, also while no reader runs.
+    /// It counts from the takeover until the partition is free, also while no reader runs.
     pub(crate) lag: Arc<ReaderLag>,
 }
 
@@ -118,12 +118,12 @@ impl<'a> Partitions<'a> {
         Ok(any_free)
     }
 
-    pub(super) async fn claim(&self, lease: &Lease, most: usize) -> Result<Vec<u16>, Error> {
+    pub(super) async fn acquire(&self, lease: &Lease, most: usize) -> Result<Vec<u16>, Error> {
         let service = &self.context.service;
         store_write!(
             service,
             "claiming partitions",
-            claim_partitions(lease.owner(), self.all, most)
+            acquire_partitions(lease.owner(), self.all, most)
         )
     }
 
@@ -148,7 +148,7 @@ impl<'a> Partitions<'a> {
                 self.owned.insert(partition, owned);
             }
         }
-        // The highest numbers, because claims start with the lowest.
+        // The highest numbers, because takeovers start with the lowest.
         for owned in self.owned.values().skip(portion) {
             owned.stop.cancel();
         }

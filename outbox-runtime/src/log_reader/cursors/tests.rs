@@ -164,7 +164,7 @@ fn a_rolled_back_id_settles_with_the_next_read() {
 }
 
 #[test]
-fn newly_claimed_shards_catch_up_and_join() {
+fn newly_acquired_shards_catch_up_and_join() {
     let mut log = Log::default();
     let mut cursors = Cursors::default();
     for n in 0..10 {
@@ -201,7 +201,7 @@ fn a_cursor_catches_up_across_deleted_rows() {
     );
 }
 
-/// Transactions of random length, while shards are claimed and released. Each claim gets every
+/// Transactions of random length, while shards are acquired and released. Each takeover gets every
 /// committed row once, and the rows of a shard in an order that the commits allow.
 #[test]
 fn each_row_is_read_once_in_any_order_of_commits() {

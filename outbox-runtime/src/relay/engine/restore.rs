@@ -66,7 +66,7 @@ impl Engine {
                 .filter(|anchor| anchor.up_to >= lease.position)
         };
         let Some(anchors) = new.iter().map(anchor_of).collect::<Option<Vec<_>>>() else {
-            // The positions have changed since the claim.
+            // The positions have changed since the takeover.
             self.restore.is_draining = true;
             return Ok(false);
         };

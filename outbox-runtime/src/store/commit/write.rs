@@ -141,7 +141,7 @@ pub struct WriteBatch<DB: Database> {
     pub events: Vec<EventRow>,
     /// The scheduled events.
     pub scheduled: Vec<ScheduledRow>,
-    /// The answer to the request that the transaction has claimed.
+    /// The answer to the request whose key the transaction has reserved.
     pub(crate) answer: Option<AnswerRow>,
     /// The common columns of all events.
     pub shared: SharedColumns,

@@ -13,12 +13,13 @@ use uuid::Uuid;
 
 use crate::domain::Shard;
 use crate::store::{
-    Anchor, Applied, Backend, Begin, Capabilities, Claim, ClaimResult, Dialect, DueEvent, DueLane,
-    DueRequest, Error, FailedRetry, FindingRow, HealthReport, JournalEntry, LaneRequest, LogRead,
-    LogRequest, MessageToPark, Migration, MovedEvents, Names, NewAnswer, NewCall, NoteRow,
-    OperatorAction, ParkResult, PooledSession, RelayReport, RemovalRequest, RemovalResult, Renewal,
-    Replication, ServerState, Session, ShardLease, ShardSet, Signals, SqlResult, Store, TakeResult,
-    TakenMessage, TypedStore, UsedList, Writers, created_objects, missing_migrations,
+    Anchor, Applied, Backend, Begin, Capabilities, Dialect, DueEvent, DueLane, DueRequest, Error,
+    FailedRetry, FindingRow, HealthReport, JournalEntry, LaneRequest, LogRead, LogRequest,
+    MessageToPark, Migration, MovedEvents, Names, NewAnswer, NewCall, NoteRow, OperatorAction,
+    ParkResult, PooledSession, RelayReport, RemovalRequest, RemovalResult, Renewal, Replication,
+    Reservation, ReserveResult, ServerState, Session, ShardLease, ShardSet, Signals, SqlResult,
+    Store, TakeResult, TakenMessage, TypedStore, UsedList, Writers, created_objects,
+    missing_migrations,
 };
 
 /// The pool and the store of an outbox. It is the only [`Driver`].
@@ -249,11 +250,11 @@ steps! { |connection, store|
     fn move_due(most: i64) -> SqlResult<MovedEvents>;
     fn remove_finished(request: &'a RemovalRequest) -> SqlResult<RemovalResult>;
 
-    fn claim(claim: Claim<'a>) -> Result<ClaimResult, Error>;
-    fn claim_all(claims: &'a [Claim<'a>]) -> Result<Vec<ClaimResult>, Error>;
-    fn are_new(claims: &'a [Claim<'a>]) -> SqlResult<Vec<bool>>;
+    fn reserve_key(reservation: Reservation<'a>) -> Result<ReserveResult, Error>;
+    fn reserve_keys(reservations: &'a [Reservation<'a>]) -> Result<Vec<ReserveResult>, Error>;
+    fn are_new(reservations: &'a [Reservation<'a>]) -> SqlResult<Vec<bool>>;
     fn limit_lock_waits(limit: Duration) -> SqlResult<bool> = DB::limit_lock_waits(connection, limit);
-    fn undo_claim(claim: Claim<'a>, taken: Option<(&'a str, &'a TakenMessage)>) -> SqlResult<bool>;
+    fn undo_reservation(reservation: Reservation<'a>, taken: Option<(&'a str, &'a TakenMessage)>) -> SqlResult<bool>;
 
     fn lock_shards(instance: Uuid, shards: &'a [ShardLease], anchor: Anchor) -> SqlResult<Vec<(Shard, i64)>>;
     fn due_events(request: DueRequest) -> SqlResult<Vec<DueEvent>>;

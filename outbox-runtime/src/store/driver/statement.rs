@@ -34,7 +34,7 @@ statements! {
     // inbox/sql/
     attempt_count attempt_begin attempt_end consumers_change consumers_end consumers_read consumers_register
     consumers_rename delay_absent delay_current delay_expire delay_history delay_parked delay_store history_begin
-    history_end inbox_done inbox_key_owner inbox_key_use inbox_outcomes inbox_overtaken inbox_traces inbox_unclaim
+    history_end inbox_done inbox_key_owner inbox_key_use inbox_outcomes inbox_overtaken inbox_release inbox_traces
     incident_see_all
     pause_add pause_end pause_instances replay_held replay_release replay_state running_add running_clear running_read
     #[cfg(feature = "sequences")] sequence_advance
@@ -54,7 +54,7 @@ statements! {
     // log/sql/
     backlog event_last_id inbox_missing inbox_times incident_close incident_open incident_read incident_see
     log_doubtful log_rewind log_state log_trimmed subscribers_end subscribers_read subscribers_record
-    subscribers_relays subscription_above subscription_add subscription_advance subscription_ahead subscription_claim
+    subscribers_relays subscription_above subscription_add subscription_advance subscription_ahead subscription_take_over
     subscription_complete subscription_consumers subscription_exists subscription_first subscription_forget
     subscription_join subscription_joined subscription_list subscription_lock subscription_lowest
     subscription_positions subscription_rewind subscription_start subscription_state subscription_unread
@@ -67,7 +67,7 @@ statements! {
     // upkeep/sql/
     broker_forget broker_read broker_relays broker_store format_1_causes format_1_leases format_1_set_causes
     lease_begin lease_end migration_columns migration_newest migration_schemas migrations_applied partition_add
-    partition_claim partition_release partition_vacant recent_event_types relay_claim relay_release relay_vacant request_count
+    partition_acquire partition_release partition_vacant recent_event_types relay_acquire relay_release relay_vacant request_count
     retention_calls retention_count retention_declare retention_declared retention_discarded retention_expire
     retention_inbox retention_journal retention_notes retention_outbox retention_requests retention_sagas
     retention_skip routing_forget routing_read routing_store source_add source_read subscription_resume
@@ -79,7 +79,7 @@ statements! {
     call_update call_wait call_wake
     parked_calls recurring_advance recurring_calendar recurring_due recurring_expire recurring_foreign recurring_list
     recurring_lock recurring_next recurring_overdue recurring_put recurring_raise recurring_remove recurring_renew
-    recurring_unmark request_claim request_read saga_add saga_count saga_due saga_find saga_history saga_hold
+    recurring_unmark request_read request_reserve saga_add saga_count saga_due saga_find saga_history saga_hold
     saga_instances saga_key_taken saga_kinds saga_lane saga_list saga_lock saga_note saga_parked saga_ready
     saga_try_lock saga_undos saga_unpublished saga_wake scheduled_exists scheduled_next
     rate_lock rate_update rate_wait turn_add turn_exists turn_find turn_gap turn_last turn_next turn_queues

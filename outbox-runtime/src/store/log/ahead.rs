@@ -27,7 +27,7 @@ pub(crate) type Cohort = BTreeSet<String>;
 /// repeats events, and skips none.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Ahead {
-    /// Whatever moves a position back raises the epoch. So do the claims of releases that don't know this column.
+    /// Whatever moves a position back raises the epoch. So do takeovers by releases that don't know this column.
     pub(crate) epoch: i64,
     /// The highest row that a consumer has read: the fields of an [`Anchor`].
     anchor: (i64, i64, Option<Uuid>),

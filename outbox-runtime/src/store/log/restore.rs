@@ -239,7 +239,7 @@ impl Store {
         self.sql.log_trimmed.query().run(connection).await
     }
 
-    /// Lowers the positions of locked shards and of subscriptions to `after`, and makes their owners claim them again.
+    /// Lowers the positions of locked shards and of subscriptions to `after`, and makes their owners acquire them again.
     pub(crate) async fn rewind(&self, connection: &mut dyn Session, after: i64) -> SqlResult<()> {
         let query = self.sql.log_rewind.query().bind(after);
         query.run(connection).await?;

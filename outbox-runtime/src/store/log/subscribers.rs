@@ -41,7 +41,7 @@ impl FromRow for SubscriberRow {
 #[derive(Debug, Clone)]
 pub(crate) struct RelayRow {
     pub(crate) owner: Uuid,
-    /// Whether it claims its share of the shards.
+    /// Whether it acquires its share of the shards.
     pub(crate) takes_shards: bool,
     /// The ids of the [`SubscriberRow`]s that it serves. `None` with another broker, and before version 0.1.4.
     pub(crate) serves: Option<BTreeSet<i64>>,

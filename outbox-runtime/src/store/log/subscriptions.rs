@@ -175,7 +175,7 @@ impl Store {
     }
 
     /// Gives locked partitions their next epoch, and the positions of these rows.
-    pub(crate) async fn claim_subscription(
+    pub(crate) async fn take_over_subscription(
         &self,
         connection: &mut dyn Session,
         name: &ReaderName,
@@ -190,7 +190,7 @@ impl Store {
         ]);
         let query = self
             .sql
-            .subscription_claim
+            .subscription_take_over
             .query()
             .bind(&name.group)
             .bind(&name.consumer);
@@ -206,7 +206,7 @@ impl Store {
     }
 
     /// Stores positions, and returns the partitions that the instance still has. `server` is the
-    /// [`started_at`](crate::store::ServerState::started_at) of their claim. With an `ahead`, it needs a transaction.
+    /// [`started_at`](crate::store::ServerState::started_at) at their takeover. With an `ahead`, it needs a transaction.
     pub(crate) async fn store_progress(
         &self,
         connection: &mut dyn Session,

@@ -22,7 +22,7 @@ use crate::store::{
 statements! {
     /// The statements that the code in this folder runs, from its own `sql/` or that of a subject.
     pub struct OwnStatements, include_own;
-    inbox_claim inbox_claim_all insert_events insert_json_events insert_json_scheduled
+    inbox_reserve inbox_reserve_all insert_events insert_json_events insert_json_scheduled
     insert_scheduled keys_scheduled keys_stored
     lease_expired lease_others lease_renew log_engines log_lock log_require park_check park_hold park_lane park_message
     parked_attempt parked_behind parked_change parked_due_events parked_due_lanes parked_events parked_failed

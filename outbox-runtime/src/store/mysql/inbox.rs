@@ -1,42 +1,42 @@
-//! A claim is a plain `INSERT`. `INSERT IGNORE` would cut a long key, and an upsert counts a duplicate as a change.
+//! A reservation is a plain `INSERT`. `INSERT IGNORE` would cut a long key, and an upsert counts a duplicate as a change.
 
 use sqlx::mysql::{MySql, MySqlConnection};
 
 use super::dialect::{DUPLICATE_KEY, error_number};
 use super::placeholders::Bound;
 use crate::store::driver::query::Statement;
-use crate::store::inbox::claims::CLAIMING;
+use crate::store::inbox::reservations::RESERVING;
 use crate::store::{
-    Claim, ClaimResult, Error, InboxStore, MessageToPark, ParkingStore, SqlResult, TakenMessage,
-    TypedStore, Value,
+    Error, InboxStore, MessageToPark, ParkingStore, Reservation, ReserveResult, SqlResult,
+    TakenMessage, TypedStore, Value,
 };
 
 impl InboxStore for MySql {
-    async fn claim(
+    async fn reserve_key(
         connection: &mut MySqlConnection,
         store: &TypedStore<Self>,
-        claim: Claim<'_>,
-    ) -> Result<ClaimResult, Error> {
+        reservation: Reservation<'_>,
+    ) -> Result<ReserveResult, Error> {
         let values = [
-            claim.consumer.into(),
-            claim.idempotency_key.into(),
-            claim.metadata.message_id.as_uuid().into(),
-            claim.metadata.event_type.as_str().into(),
-            claim.lane.into(),
-            claim.token.into(),
+            reservation.consumer.into(),
+            reservation.idempotency_key.into(),
+            reservation.metadata.message_id.as_uuid().into(),
+            reservation.metadata.event_type.as_str().into(),
+            reservation.lane.into(),
+            reservation.token.into(),
         ];
-        insert(connection, &store.own.inbox_claim, &values).await
+        insert(connection, &store.own.inbox_reserve, &values).await
     }
 
     /// One statement is enough unless a message is a duplicate, or its lane is parked.
-    async fn claim_all(
+    async fn reserve_keys(
         connection: &mut MySqlConnection,
         store: &TypedStore<Self>,
-        claims: &[Claim<'_>],
-    ) -> Result<Vec<ClaimResult>, Error> {
-        let mut results = Vec::with_capacity(claims.len());
-        for claims in claims.chunk_by(|one, other| one.consumer == other.consumer) {
-            let all = || claims.iter();
+        reservations: &[Reservation<'_>],
+    ) -> Result<Vec<ReserveResult>, Error> {
+        let mut results = Vec::with_capacity(reservations.len());
+        for reservations in reservations.chunk_by(|one, other| one.consumer == other.consumer) {
+            let all = || reservations.iter();
             let rows = Value::Rows(vec![
                 ("key", Value::texts(all().map(|one| one.idempotency_key))),
                 ("token", Value::integers(all().map(|one| one.token))),
@@ -50,30 +50,34 @@ impl InboxStore for MySql {
                 ),
             ]);
             let values = [
-                claims.first().map(|one| one.consumer).into(),
+                reservations.first().map(|one| one.consumer).into(),
                 rows,
                 Value::texts(all().map(|one| one.lane)),
             ];
-            let together = insert(connection, &store.own.inbox_claim_all, &values).await?;
-            for &claim in claims {
+            let together = insert(connection, &store.own.inbox_reserve_all, &values).await?;
+            for &reservation in reservations {
                 results.push(match together {
-                    ClaimResult::First { .. } => together,
-                    _ => Self::claim(connection, store, claim).await?,
+                    ReserveResult::First { .. } => together,
+                    _ => Self::reserve_key(connection, store, reservation).await?,
                 });
             }
         }
         Ok(results)
     }
 
-    async fn undo_claim(
+    async fn undo_reservation(
         connection: &mut MySqlConnection,
         store: &TypedStore<Self>,
-        claim: Claim<'_>,
+        reservation: Reservation<'_>,
         taken: Option<(&str, &TakenMessage)>,
     ) -> SqlResult<bool> {
-        let (consumer, key) = (claim.consumer, claim.idempotency_key);
+        let (consumer, key) = (reservation.consumer, reservation.idempotency_key);
         let undo = store.own.inbox_undo.query().bind(consumer).bind(key);
-        let is_undone = undo.bind(claim.token).count_changes(connection).await? > 0;
+        let is_undone = undo
+            .bind(reservation.token)
+            .count_changes(connection)
+            .await?
+            > 0;
         if let Some((lane, taken)) = taken.filter(|_| is_undone) {
             let to_park = MessageToPark {
                 lane: Some(lane),
@@ -82,7 +86,7 @@ impl InboxStore for MySql {
             Self::park_message(connection, store, to_park).await?;
             let restore = store.own.parked_restore.query().bind(consumer).bind(lane);
             restore
-                .bind(claim.metadata.message_id.as_uuid())
+                .bind(reservation.metadata.message_id.as_uuid())
                 .bind(taken.id)
                 .bind(taken.call_id)
                 .run(connection)
@@ -96,16 +100,16 @@ async fn insert(
     connection: &mut MySqlConnection,
     statement: &Statement,
     values: &[Value<'_>],
-) -> Result<ClaimResult, Error> {
-    let bound = Bound::new(statement.as_str(), values, &[]).map_err(Error::database(CLAIMING))?;
+) -> Result<ReserveResult, Error> {
+    let bound = Bound::new(statement.as_str(), values, &[]).map_err(Error::database(RESERVING))?;
     match bound.query().execute(connection).await {
-        Ok(done) if done.rows_affected() == 0 => Ok(ClaimResult::LaneParked),
-        Ok(done) => Ok(ClaimResult::First {
+        Ok(done) if done.rows_affected() == 0 => Ok(ReserveResult::LaneParked),
+        Ok(done) => Ok(ReserveResult::First {
             process: u32::try_from(done.last_insert_id())
                 .ok()
                 .map(u32::cast_signed),
         }),
-        Err(error) if error_number(&error) == Some(DUPLICATE_KEY) => Ok(ClaimResult::Duplicate),
-        Err(error) => Err(Error::database(CLAIMING)(error)),
+        Err(error) if error_number(&error) == Some(DUPLICATE_KEY) => Ok(ReserveResult::Duplicate),
+        Err(error) => Err(Error::database(RESERVING)(error)),
     }
 }

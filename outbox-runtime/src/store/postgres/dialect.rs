@@ -20,7 +20,7 @@ statements! {
     /// The statements that the code in this folder runs, from its own `sql/` or that of a subject.
     pub(super) struct OwnStatements, include_own;
     call_answer_new call_claim_new
-    inbox_claim inbox_claim_all inbox_new inbox_unclaimed insert_events insert_keyed_events insert_rescheduled
+    inbox_new inbox_refusal inbox_reserve inbox_reserve_all insert_events insert_keyed_events insert_rescheduled
     insert_rescheduled_conflict insert_scheduled lease_renew log_backfill log_lock log_settings park_message
     parked_behind parked_discard parked_due_events parked_due_lanes parked_failed parked_lock parked_lock_lanes
     parked_lock_shards parked_requeue parked_take relay_advance relay_lock relay_read relay_read_on

@@ -1,48 +1,48 @@
 use sqlx::Sqlite;
 
-use crate::store::inbox::claims::CLAIMING;
-use crate::store::{Claim, ClaimResult, Error, InboxStore, TypedStore};
+use crate::store::inbox::reservations::RESERVING;
+use crate::store::{Error, InboxStore, Reservation, ReserveResult, TypedStore};
 
 impl InboxStore for Sqlite {
-    async fn claim(
+    async fn reserve_key(
         connection: &mut sqlx::SqliteConnection,
         store: &TypedStore<Self>,
-        claim: Claim<'_>,
-    ) -> Result<ClaimResult, Error> {
-        let result = sqlx::query(store.own.inbox_claim.sql())
-            .bind(claim.consumer)
-            .bind(claim.idempotency_key)
-            .bind(claim.metadata.message_id.as_uuid())
-            .bind(claim.metadata.event_type.as_str())
-            .bind(claim.lane)
+        reservation: Reservation<'_>,
+    ) -> Result<ReserveResult, Error> {
+        let result = sqlx::query(store.own.inbox_reserve.sql())
+            .bind(reservation.consumer)
+            .bind(reservation.idempotency_key)
+            .bind(reservation.metadata.message_id.as_uuid())
+            .bind(reservation.metadata.event_type.as_str())
+            .bind(reservation.lane)
             .execute(&mut *connection)
             .await
-            .map_err(Error::database(CLAIMING))?;
+            .map_err(Error::database(RESERVING))?;
         if result.rows_affected() == 1 {
-            return Ok(ClaimResult::First { process: None });
+            return Ok(ReserveResult::First { process: None });
         }
         let is_lane_parked: bool = sqlx::query_scalar(store.own.inbox_lane.sql())
-            .bind(claim.consumer)
-            .bind(claim.lane)
+            .bind(reservation.consumer)
+            .bind(reservation.lane)
             .fetch_one(connection)
             .await
-            .map_err(Error::database(CLAIMING))?;
+            .map_err(Error::database(RESERVING))?;
         Ok(if is_lane_parked {
-            ClaimResult::LaneParked
+            ReserveResult::LaneParked
         } else {
-            ClaimResult::Duplicate
+            ReserveResult::Duplicate
         })
     }
 
-    async fn claim_all(
+    async fn reserve_keys(
         connection: &mut sqlx::SqliteConnection,
         store: &TypedStore<Self>,
-        claims: &[Claim<'_>],
-    ) -> Result<Vec<ClaimResult>, Error> {
-        let mut claimed = Vec::with_capacity(claims.len());
-        for &claim in claims {
-            claimed.push(Self::claim(connection, store, claim).await?);
+        reservations: &[Reservation<'_>],
+    ) -> Result<Vec<ReserveResult>, Error> {
+        let mut results = Vec::with_capacity(reservations.len());
+        for &reservation in reservations {
+            results.push(Self::reserve_key(connection, store, reservation).await?);
         }
-        Ok(claimed)
+        Ok(results)
     }
 }

@@ -152,14 +152,14 @@ impl Store {
         self.sql.relay_vacant.query().one(connection).await
     }
 
-    /// Claims up to `most` shards without an owner.
-    pub async fn claim_shards(
+    /// Acquires up to `most` shards without an owner.
+    pub async fn acquire_shards(
         &self,
         connection: &mut dyn Session,
         owner: Uuid,
         most: usize,
     ) -> SqlResult<Vec<ShardLease>> {
-        let query = self.sql.relay_claim.query().bind(owner).bind(most);
+        let query = self.sql.relay_acquire.query().bind(owner).bind(most);
         query.all(connection).await
     }
 
@@ -195,8 +195,8 @@ impl Store {
         query.one(connection).await
     }
 
-    /// Claims up to `most` of the broker's partitions that have no owner.
-    pub async fn claim_partitions(
+    /// Acquires up to `most` of the broker's partitions that have no owner.
+    pub async fn acquire_partitions(
         &self,
         connection: &mut dyn Session,
         owner: Uuid,
@@ -206,14 +206,14 @@ impl Store {
         let partitions = i64::from(partitions);
         let add = self.sql.partition_add.query().bind(partitions);
         add.run(connection).await?;
-        let claim = self
+        let query = self
             .sql
-            .partition_claim
+            .partition_acquire
             .query()
             .bind(owner)
             .bind(partitions)
             .bind(most);
-        Ok(partition_numbers::<i64>(claim.all(connection).await?))
+        Ok(partition_numbers::<i64>(query.all(connection).await?))
     }
 
     /// Releases partitions, if the owner still has them.

@@ -6,7 +6,7 @@ use uuid::{Builder, Uuid};
 use crate::error::error_text::Reason;
 use crate::store::driver::millis::{delay_millis, from_millis};
 use crate::store::driver::row::{FromRow, RowReader};
-use crate::store::{Claim, NoteRow, Session, SqlResult, Store, TakenMessage};
+use crate::store::{NoteRow, Reservation, Session, SqlResult, Store, TakenMessage};
 
 /// What is known about an external call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -118,19 +118,19 @@ impl Store {
         &self,
         connection: &mut dyn Session,
         name: &str,
-        claim: Claim<'_>,
+        reservation: Reservation<'_>,
         key: Uuid,
     ) -> SqlResult<i64> {
-        let message_id = claim.metadata.message_id.as_uuid();
+        let message_id = reservation.metadata.message_id.as_uuid();
         let add = self
             .sql
             .call_add
             .query()
             .bind(name)
-            .bind(claim.consumer)
-            .bind(claim.idempotency_key)
+            .bind(reservation.consumer)
+            .bind(reservation.idempotency_key)
             .bind(message_id)
-            .bind(&claim.metadata.event_type)
+            .bind(&reservation.metadata.event_type)
             .bind(key);
         if let Some(id) = add.optional(connection).await? {
             return Ok(id);
@@ -140,9 +140,9 @@ impl Store {
             .call_find
             .query()
             .bind(name)
-            .bind(claim.idempotency_key)
+            .bind(reservation.idempotency_key)
             .bind(message_id)
-            .bind(&claim.metadata.event_type);
+            .bind(&reservation.metadata.event_type);
         find.one(connection).await
     }
 

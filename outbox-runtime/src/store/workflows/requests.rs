@@ -17,7 +17,7 @@ pub(crate) struct RequestRow {
     pub(crate) operation: &'static str,
 }
 
-/// The answer to a claimed request.
+/// The answer to a request whose key is reserved.
 pub(crate) struct AnswerRow {
     pub(crate) request: RequestRow,
     pub(crate) json: String,
@@ -27,14 +27,14 @@ pub(crate) struct AnswerRow {
 impl Store {
     /// Inserts a request without an answer. Returns `false` if it exists or is being inserted; the caller must then roll
     /// back.
-    pub(crate) async fn claim_request(
+    pub(crate) async fn reserve_request(
         &self,
         connection: &mut dyn Session,
         request: RequestRow,
     ) -> SqlResult<bool> {
         let query = self
             .sql
-            .request_claim
+            .request_reserve
             .query()
             .bind(request.id)
             .bind(request.fingerprint)

@@ -1,11 +1,11 @@
 //! `begin_once`: a repeated request gets the first answer.
 //!
 //! - `request.rs` hashes the key and the body.
-//! - `claim.rs` inserts the key as the first statement of the transaction, or reads the stored answer.
+//! - `reserve.rs` inserts the key as the first statement of the transaction, or reads the stored answer.
 //! - `work.rs` commits the answer with the changes.
 
-mod claim;
 mod request;
+mod reserve;
 mod work;
 
 pub use request::{IdempotencyKey, OnceRequest};

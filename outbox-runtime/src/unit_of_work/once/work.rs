@@ -6,8 +6,8 @@ use std::time::Duration;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::claim::Claim;
 use super::request::OnceRequest;
+use super::reserve::RequestKey;
 use crate::domain::{InvalidValue, MessageContext};
 use crate::store::commit::storable;
 use crate::store::{AnswerRow, Backend, Error, OnceError, RequestRow};
@@ -43,7 +43,7 @@ pub struct OnceUnitOfWork<DB: Backend, A> {
 impl<DB: Backend> Outbox<DB> {
     /// Begins a unit of work for a request, or returns the answer if the request was executed before.
     ///
-    /// It opens the transaction and claims the request's key. The key, the answer and the changes commit together. A
+    /// It opens the transaction and reserves the request's key. The key, the answer and the changes commit together. A
     /// concurrent duplicate waits here, and then gets that answer. After a rollback, the duplicate is executed instead.
     ///
     /// After [`Error::CommitOutcomeUnknown`] or a cancellation, repeat the request. [Retention](crate::retention)
@@ -99,10 +99,14 @@ impl<DB: Backend> Outbox<DB> {
     ) -> Result<Once<DB, A>, Error> {
         let mut inner = self.begin(context).await?;
         if let Some(row) = request {
-            let claim = Box::pin(self.claim_request(row, max_wait));
-            match self.inner.unless_lost("beginning a request", claim).await? {
-                Claim::New(transaction) => inner.access.link = Link::Transaction(transaction),
-                Claim::Done(json) => {
+            let reserving = Box::pin(self.reserve_request(row, max_wait));
+            match self
+                .inner
+                .unless_lost("beginning a request", reserving)
+                .await?
+            {
+                RequestKey::New(transaction) => inner.access.link = Link::Transaction(transaction),
+                RequestKey::Done(json) => {
                     // An aggregate that the caller has created in advance was not forgotten.
                     inner.step.tracker.rolled_back();
                     return Ok(Once::Done(decode(row.operation, &json)?));

@@ -9,7 +9,7 @@ use uuid::Uuid;
 use super::database::{Database, ServiceError};
 use crate::domain::{MessageId, Shard};
 use crate::handler::HandlerRegistration;
-use crate::store::{CallState, Claim, FlowEvent, ParkedMessage, Receipt, Subscription};
+use crate::store::{CallState, FlowEvent, ParkedMessage, Receipt, Reservation, Subscription};
 
 /// Whether an event has left the outbox.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -235,14 +235,14 @@ impl<'a> Inbox<'a> {
         let Some(idempotency_key) = key.as_deref() else {
             return Ok(None);
         };
-        let claim = Claim {
+        let reservation = Reservation {
             consumer,
             idempotency_key,
             lane: None,
             metadata,
             token: 0,
         };
-        let is_handled = self.database.read(|reader| reader.is_handled(claim));
+        let is_handled = self.database.read(|reader| reader.is_handled(reservation));
         is_handled.await.map(Some)
     }
 

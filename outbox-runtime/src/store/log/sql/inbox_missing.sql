@@ -17,7 +17,7 @@ WHERE (SELECT outbox_require_primary())
         WHERE own.message_id = recent.message_id AND recent.key IS NOT NULL
         OFFSET 0
     )
-    -- The time of a key is that of the claim, up to ten minutes before the commit.
+    -- The time of a key is that of the reservation, up to ten minutes before the commit.
     AND NOT EXISTS (
         SELECT FROM inbox_retention WHERE removed_until >= clock_timestamp() - (recent.age + 600) * interval '1 second'
     )
@@ -42,7 +42,7 @@ WHERE NOT EXISTS (
     AND NOT EXISTS (
         SELECT 1 FROM outbox_parked_message AS own WHERE own.message_id = recent.message_id AND recent.key IS NOT NULL
     )
-    -- The time of a key is that of the claim, up to ten minutes before the commit.
+    -- The time of a key is that of the reservation, up to ten minutes before the commit.
     AND NOT EXISTS (
         SELECT 1 FROM inbox_retention WHERE removed_until >= unixepoch('subsec') * 1000 - recent.age - 600000
     )
@@ -67,6 +67,6 @@ WHERE (
         SELECT 1 FROM outbox_parked_message AS own WHERE own.message_id = unhex(recent.message_id)
             AND recent.key IS NOT NULL LIMIT 1
     ) IS NULL
-    -- The time of a key is that of the claim, up to ten minutes before the commit.
+    -- The time of a key is that of the reservation, up to ten minutes before the commit.
     AND NOT EXISTS (SELECT 1 FROM inbox_retention
         WHERE removed_until >= utc_timestamp(6) - INTERVAL (recent.age + 600000) * 1000 MICROSECOND)

@@ -1,7 +1,7 @@
 -- Returns the partitions that were stored.
 
 -- on postgres
--- $1 group, $2 consumer or empty, $3 to $6 the anchor, $7 when the server of the claim started, $8 partitions, $9
+-- $1 group, $2 consumer or empty, $3 to $6 the anchor, $7 when the server of the takeover started, $8 partitions, $9
 -- epochs, $10 the stored positions, $11 the new ones, $12 seconds for which each is active. After a restart or a
 -- failover it stores nothing, because the server may lack commits of handlers.
 UPDATE outbox_subscription AS own
@@ -44,7 +44,7 @@ WHERE own.consumer_group = ?1 AND own.consumer = ?2 AND own.partition = given.va
 RETURNING partition
 
 -- on mysql
--- ?1 group, ?2 consumer or empty, ?3 to ?6 the anchor, ?7 when the server of the claim started, ?8 partitions, each
+-- ?1 group, ?2 consumer or empty, ?3 to ?6 the anchor, ?7 when the server of the takeover started, ?8 partitions, each
 -- with its epoch, its stored and its new position, and the milliseconds for which it is active. After a restart or a
 -- failover it stores nothing, because the server may lack commits of handlers.
 -- @primary

@@ -1,5 +1,5 @@
 -- Arrays with one element for each message: $1 consumers, $2 idempotency keys, $3 lanes. Returns for each whether its
--- claim would succeed. Unlike EXISTS, these subqueries can't become a scan of the whole table.
+-- reservation would succeed. Unlike EXISTS, these subqueries can't become a scan of the whole table.
 SELECT ARRAY(
     SELECT (SELECT true FROM inbox_message WHERE consumer = m.consumer AND idempotency_key = m.key) IS NULL
         AND (SELECT true FROM outbox_parked_lane WHERE consumer = m.consumer AND lane = m.lane) IS NULL

@@ -1,6 +1,6 @@
 -- $1 instance, $2 shards, $3 epochs, $4 the numbers of parkings that the instance knows of, $5 to $8 the anchor. Locks
 -- the shards that the instance owns in these epochs, and returns them with their new number of parkings. Other
--- instances can't claim them until the transaction ends, so the server ends it if this one is gone.
+-- instances can't acquire them until the transaction ends, so the server ends it if this one is gone.
 UPDATE outbox_shard AS shard
 SET parkings = shard.parkings + 1
 FROM (

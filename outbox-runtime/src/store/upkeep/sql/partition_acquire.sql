@@ -1,4 +1,4 @@
--- $1 owner, $2 number of partitions, $3 maximum number to claim.
+-- $1 owner, $2 number of partitions, $3 maximum number to acquire.
 
 -- on postgres
 UPDATE inbox_partition AS own
@@ -15,7 +15,7 @@ WHERE own.partition = free.partition
 RETURNING own.partition
 
 -- on sqlite
--- Claims nothing if the owner's lease was deleted since its renewal, because only that deletion releases partitions.
+-- Acquires nothing if the owner's lease was deleted since its renewal, because only that deletion releases partitions.
 UPDATE inbox_partition
 SET owner = ?1
 WHERE partition IN (
@@ -29,7 +29,7 @@ WHERE partition IN (
 RETURNING partition
 
 -- on mysql
--- Claims nothing if the owner's lease was deleted since its renewal, because only that deletion releases partitions.
+-- Acquires nothing if the owner's lease was deleted since its renewal, because only that deletion releases partitions.
 -- @required
 SELECT 1 FROM outbox_lease WHERE owner = ?1 LOCK IN SHARE MODE;
 -- @result

@@ -1,4 +1,4 @@
--- ?1 consumer, ?2 its claims, ?3 their lanes. Like inbox_claim.sql. It inserts all rows or none.
+-- ?1 consumer, ?2 its reservations, ?3 their lanes. Like inbox_reserve.sql. It inserts all rows or none.
 INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type, token)
 SELECT ?1, given.key, unhex(given.message_id), given.event_type, given.token FROM rows_of(?2) AS given
 WHERE last_insert_id(connection_id()) IS NOT NULL

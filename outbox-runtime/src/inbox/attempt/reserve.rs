@@ -17,11 +17,11 @@ use crate::inbox::keys::{KeyedMessage, key_of_parked, reused_key};
 use crate::inbox::running::is_listed;
 use crate::inbox::sharing::{HeldKey, KeysInUse};
 use crate::service::WriteTransaction;
-use crate::store::{Cause, Claim, ClaimResult, Error, TakenMessage};
+use crate::store::{Cause, Error, Reservation, ReserveResult, TakenMessage};
 
-/// The number of deadlocks of a claim that do not count as a failed attempt.
+/// The number of deadlocks of a reservation that do not count as a failed attempt.
 const MAX_DEADLOCKS: u32 = 5;
-const WAIT_BEFORE_NEXT_CLAIM: Duration = Duration::from_millis(200);
+const WAIT_BEFORE_NEXT_RESERVATION: Duration = Duration::from_millis(200);
 
 /// A message of an attempt.
 #[derive(Clone, Copy)]
@@ -78,7 +78,7 @@ impl<'a> Item<'a> {
 }
 
 /// A transaction that has tried to insert the inbox rows.
-pub(super) struct Claimed<'a> {
+pub(super) struct Reserved<'a> {
     pub(super) transaction: WriteTransaction,
     /// When the connection left the pool, if it can be kept for another message.
     pub(super) connected_at: Option<Instant>,
@@ -91,7 +91,7 @@ pub(super) struct Row<'a> {
     key: Cow<'a, str>,
     /// The lane of a delivered message, which must not have parked ones.
     lane: Option<String>,
-    pub(super) result: ClaimResult,
+    pub(super) result: ReserveResult,
     pub(super) token: i64,
     /// What its handler gets instead of the item's message.
     pub(super) replacement: Option<Box<Message>>,
@@ -107,39 +107,39 @@ impl Row<'_> {
         KeyedMessage::new(self.item.handler, self.item.message, &self.key)
     }
 
-    fn claim(&self) -> Claim<'_> {
-        Claim {
+    fn reservation(&self) -> Reservation<'_> {
+        Reservation {
             token: self.token,
-            ..self.keyed().claim(self.lane.as_deref())
+            ..self.keyed().reservation(self.lane.as_deref())
         }
     }
 
     /// The server process of its transaction.
     pub(super) const fn process(&self) -> Option<i32> {
         match self.result {
-            ClaimResult::First { process } => process,
+            ReserveResult::First { process } => process,
             _ => None,
         }
     }
 
     pub(super) const fn is_new(&self) -> bool {
-        matches!(self.result, ClaimResult::First { .. })
+        matches!(self.result, ReserveResult::First { .. })
     }
 
     fn is_duplicate(&self) -> bool {
-        self.result == ClaimResult::Duplicate
+        self.result == ReserveResult::Duplicate
     }
 }
 
-/// Claims messages. Parked ones continue the transaction that has taken them. Returns `None` if all are redeliveries,
-/// so that there is nothing to commit.
-pub(super) async fn claim<'a>(
+/// Reserves the keys of messages. Parked ones continue the transaction that has taken them. Returns `None` if all
+/// are redeliveries, so that there is nothing to commit.
+pub(super) async fn reserve<'a>(
     context: &Context,
     items: &'a [Item<'a>],
     mut taken_in: Option<WriteTransaction>,
     keys: Option<&'a KeysInUse>,
     expects_duplicates: &AtomicBool,
-) -> Result<Option<Claimed<'a>>, Failure> {
+) -> Result<Option<Reserved<'a>>, Failure> {
     let mut rows = Vec::with_capacity(items.len());
     for item in items {
         let key: Cow<'_, str> = match (item.parked.zip(taken_in.as_mut()), item.key) {
@@ -160,7 +160,7 @@ pub(super) async fn claim<'a>(
             item,
             key,
             lane,
-            result: ClaimResult::Duplicate,
+            result: ReserveResult::Duplicate,
             token: RandomState::new().hash_one(()).cast_signed(),
             replacement: None,
         });
@@ -180,7 +180,7 @@ pub(super) async fn claim<'a>(
                 .report_collision(context, &mut transaction)
                 .await?;
         }
-        return Ok(Some(Claimed {
+        return Ok(Some(Reserved {
             transaction,
             connected_at: None,
             rows,
@@ -193,7 +193,7 @@ pub(super) async fn claim<'a>(
         match insert(context, &mut open.transaction, &mut rows, reads_first).await {
             // The kept connection may be broken. Nothing was written yet.
             Err(_) if open.is_reused => open = context.connections.replace(open).await?,
-            // Claims that wait for the same key can deadlock when its owner rolls back.
+            // Reservations that wait for the same key can deadlock when its owner rolls back.
             Err(error)
                 if deadlocks < MAX_DEADLOCKS
                     && error.has_cause(Cause::SerializationFailure)
@@ -209,7 +209,7 @@ pub(super) async fn claim<'a>(
                     context.service.notice(&error);
                     return Err(error.into());
                 }
-                sleep(WAIT_BEFORE_NEXT_CLAIM).await;
+                sleep(WAIT_BEFORE_NEXT_RESERVATION).await;
                 open = context.connections.begin().await?;
             }
             result => break result.inspect_err(|error| context.service.notice(error))?,
@@ -226,7 +226,7 @@ pub(super) async fn claim<'a>(
         keyed.report_collision(context, transaction).await?;
     }
     if !are_duplicates {
-        return Ok(Some(Claimed {
+        return Ok(Some(Reserved {
             transaction: open.transaction,
             connected_at: Some(open.connected_at),
             rows,
@@ -267,19 +267,19 @@ async fn insert(
     if let [row] = rows {
         // Reading an inbox row is cheaper than a failed insert.
         if reads_first
-            && let (true, sees_commits) = store.is_handled(connection, row.claim()).await?
+            && let (true, sees_commits) = store.is_handled(connection, row.reservation()).await?
         {
             return Ok(sees_commits);
         }
-        let result = store.claim(connection, row.claim()).await?;
+        let result = store.reserve_key(connection, row.reservation()).await?;
         row.result = result;
         return Ok(false);
     }
-    // All batches claim in the order of the keys, so that they don't deadlock.
+    // All batches reserve their keys in the same order, so that they don't deadlock.
     let mut by_key: Vec<_> = rows.iter_mut().collect();
     by_key.sort_unstable_by(|one, other| one.key.cmp(&other.key));
-    let claims: Vec<_> = by_key.iter().map(|row| row.claim()).collect();
-    let results = store.claim_all(connection, &claims).await?;
+    let reservations: Vec<_> = by_key.iter().map(|row| row.reservation()).collect();
+    let results = store.reserve_keys(connection, &reservations).await?;
     for (row, result) in by_key.into_iter().zip(results) {
         row.result = result;
     }

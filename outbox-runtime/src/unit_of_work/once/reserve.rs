@@ -7,7 +7,7 @@ use crate::service::WriteTransaction;
 use crate::store::{self, Backend, Cause, Error, OnceError, REQUESTS_MIGRATION, RequestRow};
 use crate::unit_of_work::Outbox;
 
-const CLAIMING: &str = "claiming the key of a request";
+const RESERVING: &str = "claiming the key of a request";
 /// The delays between the attempts of a duplicate. Jitter can double them.
 const BACKOFF: ExponentialBuilder = ExponentialBuilder::new()
     .with_min_delay(Duration::from_millis(2))
@@ -17,7 +17,7 @@ const BACKOFF: ExponentialBuilder = ExponentialBuilder::new()
 /// The time after the deadline for the last attempt.
 const GRACE: Duration = Duration::from_secs(1);
 
-pub(super) enum Claim {
+pub(super) enum RequestKey {
     /// This transaction has the key.
     New(WriteTransaction),
     /// The stored answer as JSON.
@@ -25,16 +25,16 @@ pub(super) enum Claim {
 }
 
 impl<DB: Backend> Outbox<DB> {
-    /// Claims the key in a new transaction, or reads its answer. A duplicate holds no connection between its attempts.
-    pub(super) async fn claim_request(
+    /// Reserves the key in a new transaction, or reads its answer. A duplicate holds no connection between its attempts.
+    pub(super) async fn reserve_request(
         &self,
         request: RequestRow,
         max_wait: Duration,
-    ) -> Result<Claim, Error> {
+    ) -> Result<RequestKey, Error> {
         let deadline = Instant::now() + max_wait;
         for delay in BACKOFF.build() {
-            match self.try_claim(request, deadline).await {
-                Ok(Some(claim)) => return Ok(claim),
+            match self.try_reserve(request, deadline).await {
+                Ok(Some(result)) => return Ok(result),
                 Ok(None) => {}
                 Err(Error::Database { operation, source }) => {
                     match store::classify(&source).cause {
@@ -43,7 +43,7 @@ impl<DB: Backend> Outbox<DB> {
                         Cause::LockTimeout | Cause::WriteLock => break,
                         _ => {
                             let error = Error::Database { operation, source };
-                            return Err(self.explain_claim(error).await);
+                            return Err(self.explain_reservation(error).await);
                         }
                     }
                 }
@@ -63,11 +63,11 @@ impl<DB: Backend> Outbox<DB> {
     }
 
     /// Returns `None` if another transaction has the key, or if retention has just removed it.
-    async fn try_claim(
+    async fn try_reserve(
         &self,
         request: RequestRow,
         deadline: Instant,
-    ) -> Result<Option<Claim>, Error> {
+    ) -> Result<Option<RequestKey>, Error> {
         let (store, operation) = (&self.inner.store, request.operation);
         let mut transaction = match DB::CAPABILITIES.has_single_writer {
             // The write lock is what a duplicate waits for.
@@ -78,15 +78,15 @@ impl<DB: Backend> Outbox<DB> {
             false => self.inner.begin_write().await?,
         };
         // It waits if the row is written without the advisory lock, as retention and older releases do.
-        let claim = store.claim_request(transaction.connection(), request);
-        let Ok(is_new) = timeout_at(deadline.max(Instant::now()) + GRACE, claim).await else {
+        let reserving = store.reserve_request(transaction.connection(), request);
+        let Ok(is_new) = timeout_at(deadline.max(Instant::now()) + GRACE, reserving).await else {
             return Ok(None);
         };
-        if is_new.map_err(Error::database(CLAIMING))? {
-            return Ok(Some(Claim::New(transaction)));
+        if is_new.map_err(Error::database(RESERVING))? {
+            return Ok(Some(RequestKey::New(transaction)));
         }
         let stored = store.read_request(transaction.connection(), request.id);
-        let stored = stored.await.map_err(Error::database(CLAIMING))?;
+        let stored = stored.await.map_err(Error::database(RESERVING))?;
         // The transaction has written nothing, so a failure does not matter.
         let _ = transaction.rollback().await;
         match stored {
@@ -97,12 +97,12 @@ impl<DB: Backend> Outbox<DB> {
             Some((_, json)) if json.is_empty() => {
                 Err(OnceError::MissingAnswer { operation }.into())
             }
-            Some((_, json)) => Ok(Some(Claim::Done(json))),
+            Some((_, json)) => Ok(Some(RequestKey::Done(json))),
         }
     }
 
     /// Replaces the error by [`Error::NotMigrated`] if that is its cause.
-    async fn explain_claim(&self, error: Error) -> Error {
+    async fn explain_reservation(&self, error: Error) -> Error {
         if error.is_transient() {
             return error;
         }

@@ -1,14 +1,14 @@
--- $1 consumer, and arrays with one element for each claim: $2 idempotency keys, $3 message ids, $4 event types, $5 lanes.
+-- $1 consumer, and arrays with one element for each message: $2 idempotency keys, $3 message ids, $4 event types, $5 lanes.
 -- Each key must occur once. Inserts in the order of the arrays. Returns the server process, the parked lanes, and the
 -- inserted keys, or NULL if all were inserted.
 WITH parked AS MATERIALIZED (
     SELECT lane FROM outbox_parked_lane WHERE consumer = $1 AND lane = ANY ((SELECT $5::text[])::text[])
-), claimed AS (
+), reserved AS (
     INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type)
     SELECT $1, idempotency_key, message_id, event_type
     FROM (
         SELECT unnest($2::text[]), unnest($3::uuid[]), unnest($4::text[]), unnest($5::text[])
-    ) AS claim (idempotency_key, message_id, event_type, lane)
+    ) AS reservation (idempotency_key, message_id, event_type, lane)
     WHERE lane IS NULL OR lane <> ALL (ARRAY(SELECT lane FROM parked))
     ON CONFLICT (consumer, idempotency_key) DO NOTHING
     RETURNING idempotency_key
@@ -16,4 +16,4 @@ WITH parked AS MATERIALIZED (
 SELECT
     pg_backend_pid(),
     ARRAY(SELECT lane FROM parked),
-    CASE WHEN (SELECT count(*) FROM claimed) < cardinality($2) THEN ARRAY(SELECT idempotency_key FROM claimed) END
+    CASE WHEN (SELECT count(*) FROM reserved) < cardinality($2) THEN ARRAY(SELECT idempotency_key FROM reserved) END

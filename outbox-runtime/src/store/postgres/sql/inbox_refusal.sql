@@ -1,4 +1,4 @@
--- $1 consumer, $2 idempotency key, $3 lane. Returns why a claim failed: whether the message was already handled, and
+-- $1 consumer, $2 idempotency key, $3 lane. Returns why a reservation failed: whether the message was already handled, and
 -- whether its lane is parked. If both are false, the lane was released in the meantime.
 SELECT
     EXISTS (SELECT FROM inbox_message WHERE consumer = $1 AND idempotency_key = $2),

@@ -15,7 +15,7 @@ WHERE shard.shard = free.shard
 RETURNING shard.shard, shard.epoch, shard.position
 
 -- on sqlite
--- Claims nothing if the owner's lease was deleted since its renewal, because only that deletion releases shards.
+-- Acquires nothing if the owner's lease was deleted since its renewal, because only that deletion releases shards.
 UPDATE outbox_shard
 SET owner = ?1, epoch = epoch + 1
 WHERE shard IN (SELECT free.shard FROM outbox_shard AS free WHERE free.owner IS NULL ORDER BY free.shard LIMIT ?2)
@@ -23,7 +23,7 @@ WHERE shard IN (SELECT free.shard FROM outbox_shard AS free WHERE free.owner IS 
 RETURNING shard, epoch, position
 
 -- on mysql
--- Claims nothing if the owner's lease was deleted since its renewal, because only that deletion releases shards.
+-- Acquires nothing if the owner's lease was deleted since its renewal, because only that deletion releases shards.
 -- @required
 SELECT 1 FROM outbox_lease WHERE owner = ?1 LOCK IN SHARE MODE;
 -- @result

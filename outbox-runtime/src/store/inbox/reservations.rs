@@ -11,23 +11,23 @@ use crate::store::{
 
 /// The inbox row that a handler's transaction writes first.
 #[derive(Debug, Clone, Copy)]
-pub struct Claim<'a> {
+pub struct Reservation<'a> {
     /// The consumer's name.
     pub consumer: &'a str,
     /// The consumer's key for the message.
     pub idempotency_key: &'a str,
-    /// The lane of the message. If it has parked messages, the claim is refused. `None` for a parked message that is
+    /// The lane of the message. If it has parked messages, the reservation is refused. `None` for a parked message that is
     /// retried.
     pub lane: Option<&'a str>,
     /// The metadata of the message.
     pub metadata: &'a Metadata,
-    /// Tells the row of this attempt from that of another one, for [`InboxStore::undo_claim`].
+    /// Tells the row of this attempt from that of another one, for [`InboxStore::undo_reservation`].
     pub token: i64,
 }
 
-/// The result of a claim.
+/// The result of a reservation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ClaimResult {
+pub enum ReserveResult {
     /// The transaction can handle the message.
     First {
         /// The server process of the transaction, for [`end_process`](crate::store::TransactionStore::end_process). SQLite has
@@ -68,35 +68,35 @@ pub trait InboxStore: Dialect {
     ///
     /// If another open transaction has inserted the same key, the call waits until that transaction ends. A duplicate
     /// does not abort the transaction.
-    fn claim(
+    fn reserve_key(
         connection: &mut Self::Connection,
         store: &TypedStore<Self>,
-        claim: Claim<'_>,
-    ) -> impl Future<Output = Result<ClaimResult, Error>> + Send;
+        reservation: Reservation<'_>,
+    ) -> impl Future<Output = Result<ReserveResult, Error>> + Send;
 
-    /// Like [`claim`](Self::claim), for several messages. No two of them may have the same consumer and key. PostgreSQL
-    /// needs one statement for a consumer.
-    fn claim_all(
+    /// Like [`reserve_key`](Self::reserve_key), for several messages. No two of them may have the same consumer and
+    /// key. PostgreSQL needs one statement for a consumer.
+    fn reserve_keys(
         connection: &mut Self::Connection,
         store: &TypedStore<Self>,
-        claims: &[Claim<'_>],
-    ) -> impl Future<Output = Result<Vec<ClaimResult>, Error>> + Send;
+        reservations: &[Reservation<'_>],
+    ) -> impl Future<Output = Result<Vec<ReserveResult>, Error>> + Send;
 
-    /// Returns for each claim whether it would succeed, without a write or a lock. Only shared commits ask.
+    /// Returns for each reservation whether it would succeed, without a write or a lock. Only shared commits ask.
     fn are_new(
         _connection: &mut Self::Connection,
         _store: &TypedStore<Self>,
-        claims: &[Claim<'_>],
+        reservations: &[Reservation<'_>],
     ) -> impl Future<Output = SqlResult<Vec<bool>>> + Send {
-        async { Ok(vec![false; claims.len()]) }
+        async { Ok(vec![false; reservations.len()]) }
     }
 
-    /// Removes the inbox row if an implicit commit has stored this claim, and returns whether it has. A message that was
-    /// taken from a lane returns to its place.
-    fn undo_claim(
+    /// Removes the inbox row if an implicit commit has stored this reservation, and returns whether it has. A message
+    /// that was taken from a lane returns to its place.
+    fn undo_reservation(
         _connection: &mut Self::Connection,
         _store: &TypedStore<Self>,
-        _claim: Claim<'_>,
+        _reservation: Reservation<'_>,
         _taken: Option<(&str, &TakenMessage)>,
     ) -> impl Future<Output = SqlResult<bool>> + Send {
         async { Ok(false) }
@@ -110,33 +110,33 @@ impl Store {
     pub(crate) async fn is_handled(
         &self,
         connection: &mut dyn Session,
-        claim: Claim<'_>,
+        reservation: Reservation<'_>,
     ) -> Result<(bool, bool), Error> {
         let query = self
             .sql
             .inbox_done
             .query()
-            .bind(claim.consumer)
-            .bind(claim.idempotency_key);
+            .bind(reservation.consumer)
+            .bind(reservation.idempotency_key);
         query
             .one(connection)
             .await
-            .map_err(Error::database(CLAIMING))
+            .map_err(Error::database(RESERVING))
     }
 
-    /// Whether another message was handled under the key of a claim, and this one was not handled.
+    /// Whether another message was handled under the key of a reservation, and this one was not handled.
     pub(crate) async fn is_key_reused(
         &self,
         connection: &mut dyn Session,
-        claim: Claim<'_>,
+        reservation: Reservation<'_>,
     ) -> SqlResult<bool> {
         let query = self
             .sql
             .inbox_key_use
             .query()
-            .bind(claim.consumer)
-            .bind(claim.idempotency_key)
-            .bind(claim.metadata.message_id.as_uuid());
+            .bind(reservation.consumer)
+            .bind(reservation.idempotency_key)
+            .bind(reservation.metadata.message_id.as_uuid());
         query.one(connection).await
     }
 
@@ -194,23 +194,23 @@ impl Store {
     }
 
     /// Returns the ids of the events that a consumer lacks, although it has handled a later one of their aggregate. The
-    /// keys in `claimed` don't count as handled.
+    /// keys in `reserved` don't count as handled.
     pub(crate) async fn overtaken(
         &self,
         connection: &mut dyn Session,
         group: &str,
         (consumer, event_type): (&str, &str),
-        claimed: &[&str],
+        reserved: &[&str],
     ) -> SqlResult<Vec<Uuid>> {
         let query = self.sql.inbox_overtaken.query().bind(group).bind(consumer);
         let query = query
             .bind(event_type)
             .bind(crate::store::MAX_COUNTED_EVENTS);
-        query.bind(claimed).all(connection).await
+        query.bind(reserved).all(connection).await
     }
 
     /// Removes an inbox row that this transaction has inserted.
-    pub(crate) async fn unclaim(
+    pub(crate) async fn release_key(
         &self,
         connection: &mut dyn Session,
         consumer: &str,
@@ -218,7 +218,7 @@ impl Store {
     ) -> SqlResult<()> {
         let query = self
             .sql
-            .inbox_unclaim
+            .inbox_release
             .query()
             .bind(consumer)
             .bind(idempotency_key);
@@ -227,4 +227,4 @@ impl Store {
 }
 
 /// The operation in database errors.
-pub(in crate::store) const CLAIMING: &str = "claiming a message in the inbox";
+pub(in crate::store) const RESERVING: &str = "claiming a message in the inbox";

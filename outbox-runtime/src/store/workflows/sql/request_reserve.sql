@@ -1,7 +1,7 @@
--- $1 id, $2 fingerprint, $3 operation. Returns a row if it claims the id.
+-- $1 id, $2 fingerprint, $3 operation. Returns a row if it reserves the id.
 
 -- on postgres
--- The advisory lock keeps it from waiting for a transaction that has claimed the id. Its seed differs for each outbox
+-- The advisory lock keeps it from waiting for a transaction that has reserved the id. Its seed differs for each outbox
 -- of a database.
 INSERT INTO outbox_request (id, fingerprint, operation)
 SELECT $1, $2, $3
@@ -16,7 +16,7 @@ ON CONFLICT (id) DO NOTHING
 RETURNING 1
 
 -- on mysql
--- The first statement keeps it from waiting for a transaction that has claimed the id.
+-- The first statement keeps it from waiting for a transaction that has reserved the id.
 -- @required @try
 SELECT count(*) FROM outbox_request WHERE id = ?1 FOR UPDATE NOWAIT;
 -- @required @try

@@ -25,7 +25,7 @@ use super::incidents::{AckCheck, CommitCheckTask, ReplayTask};
 use super::pipeline::Pipeline;
 use super::prechecks::AddedHandlers;
 use super::retry::{ParkedCountTask, RetryTask};
-use super::sagas::{SagaBacklog, SagaCountTask, SagaTask};
+use super::sagas::{SagaCountTask, SagaTask, TimeoutGate};
 use super::source::Source;
 use super::subscription::{
     InstanceLease, ListCheckTask, OwnedPartition, Registration, SubscriptionLag, Subscriptions,
@@ -102,8 +102,8 @@ impl Engine {
             tasks.start(turns);
         }
         if context.handlers.sagas().next().is_some() {
-            let backlog = SagaBacklog::new(&context, lag, source);
-            tasks.start(SagaTask::new(&context, backlog));
+            let gate = TimeoutGate::new(&context, lag, source);
+            tasks.start(SagaTask::new(&context, gate));
             tasks.start(SagaCountTask::new(&context));
         }
         Self {

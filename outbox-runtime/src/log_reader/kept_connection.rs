@@ -25,7 +25,7 @@ pub(super) const READING: &str = "reading the outbox";
 pub(super) struct KeptConnection {
     service: Service,
     kept: Mutex<Option<Kept>>,
-    /// How often plans were renewed for the current backlog.
+    /// How often plans were renewed since the rounds began to leave rows.
     renewals: AtomicU32,
 }
 
@@ -54,12 +54,12 @@ impl KeptConnection {
     pub(super) async fn read(
         self: &Arc<Self>,
         mut request: LogRequest<'_>,
-        has_backlog: bool,
+        has_more_rows: bool,
     ) -> Result<LogRead, Error> {
         let kept = lock(&self.kept).take();
         let is_good = |kept: &Kept| kept.until > Instant::now() && !self.service.store.is_closed();
         if let Some(mut kept) = kept.filter(is_good) {
-            request.renews_plans = self.renews_plans(has_backlog, 1);
+            request.renews_plans = self.renews_plans(has_more_rows, 1);
             let read = self
                 .service
                 .store
@@ -78,7 +78,7 @@ impl KeptConnection {
         }
         // The pool hands out its connections in turn, but not exactly.
         let connections = self.service.store.max_connections().saturating_mul(2);
-        request.renews_plans = self.renews_plans(has_backlog, connections);
+        request.renews_plans = self.renews_plans(has_more_rows, connections);
         let since = Instant::now();
         let mut connection = self.service.connection().await?;
         let read = self
@@ -92,11 +92,11 @@ impl KeptConnection {
     }
 
     /// A connection keeps the plans that it has made for an almost empty outbox, which read the whole table. So the first
-    /// reads of a backlog renew them.
-    fn renews_plans(&self, has_backlog: bool, most: u32) -> bool {
+    /// reads after a round that has left rows renew them.
+    fn renews_plans(&self, has_more_rows: bool, most: u32) -> bool {
         let before = self.renewals.load(Ordering::Relaxed);
-        let renews = has_backlog && before < most;
-        let after = if has_backlog {
+        let renews = has_more_rows && before < most;
+        let after = if has_more_rows {
             before + u32::from(renews)
         } else {
             0

@@ -40,7 +40,7 @@ pub(crate) struct LogReader {
     sizes: Sizes,
     limits: SizeLimits,
     /// Whether the last round has left rows.
-    has_backlog: bool,
+    has_more_rows: bool,
     /// The index of the cursor whose read failed last.
     failed_cursor: usize,
     /// When the running statement was started.
@@ -100,7 +100,7 @@ impl LogReader {
                 no_room_for: 0,
             },
             limits: SizeLimits::default(),
-            has_backlog: false,
+            has_more_rows: false,
             failed_cursor: 0,
             started: Instant::now(),
             rows: NewRows::default(),
@@ -239,7 +239,7 @@ impl LogReader {
                 }
             } else {
                 self.round = Some(round);
-                self.has_backlog = round.has_more;
+                self.has_more_rows = round.has_more;
                 let queried = self.query_writers(context).await;
                 self.round = None;
                 return match queried {
@@ -326,7 +326,7 @@ impl LogReader {
         let Memory { messages, bytes } = self.room(context, held);
         let first_is_free = held.bytes == 0 && self.rows.rows.is_empty();
         let (bytes, max_row_bytes) = (bytes.min(self.limits.bytes()), self.limits.row_bytes());
-        let (anchor, has_backlog) = (Some(self.cursors.anchor()), self.has_backlog);
+        let (anchor, has_more_rows) = (Some(self.cursors.anchor()), self.has_more_rows);
         let needs_content = context.limits.needs_content;
         let measured = self.sizes.are_large || self.limits.are_set() || !needs_content;
         let plain = !measured && range.gaps.is_empty() && range.skipped.is_empty();
@@ -353,7 +353,7 @@ impl LogReader {
                 max_row_bytes,
                 anchor,
             };
-            let read = connection.read(request, has_backlog).await?;
+            let read = connection.read(request, has_more_rows).await?;
             Ok((range, read))
         };
         let (service, time) = (context.service.clone(), context.limits.time);

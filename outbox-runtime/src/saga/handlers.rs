@@ -6,7 +6,7 @@
 //! block its sender's messages for other sagas. The saga's later messages wait behind it. From there, it is retried or
 //! becomes a dead letter like any other. A timeout that is due becomes a message in that lane, too.
 //!
-//! A timeout fires when the backlog from before its deadline is handled (`inbox/sagas/backlog.rs`). A late
+//! A timeout fires when the backlog from before its deadline is handled (`inbox/sagas/timeout_gate.rs`). A late
 //! message fires it sooner, to wait behind it. The timeout is then held: it lets earlier events pass, and waits for the
 //! backlog.
 

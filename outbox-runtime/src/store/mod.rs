@@ -162,11 +162,11 @@ pub(crate) use workflows::recurring::{Advance, OVERDUE_AFTER, RecurringRow};
 #[cfg(feature = "recurring")]
 pub(crate) use workflows::recurring::{RecurringEvent, RecurringState};
 pub(crate) use workflows::requests::{AnswerRow, RequestRow};
-pub use workflows::saga_backlog::{InstanceLag, ReadyRequest, ReadyTimeout};
 pub(crate) use workflows::saga_row::{
     EncodedEvent, PIVOT, SagaProgress, StoredTimeout, saga_table,
 };
 pub use workflows::saga_row::{SagaRow, SagaStatus};
+pub use workflows::saga_timeouts::{InstanceLag, ReadyRequest, ReadyTimeout};
 pub use workflows::sagas::{HistoryRow, SagaFilter, SagaKind};
 pub use workflows::schedule::{MovedEvents, ScheduleStore};
 

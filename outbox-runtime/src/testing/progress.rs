@@ -153,7 +153,7 @@ impl Progress {
 }
 
 /// Whether an event in the outbox is not finished, and is for a saga that has timeouts.
-pub(super) async fn has_saga_backlog<DB: Backend>(
+pub(super) async fn has_events_before_timeouts<DB: Backend>(
     outbox: &Outbox<DB>,
     finished: &HashSet<EventId>,
 ) -> Result<bool, Error> {

@@ -8,7 +8,7 @@ use tokio::time::{Instant, sleep};
 
 use super::app::{PAUSE, TIME_LIMIT, TestApp};
 use super::error::TestError;
-use super::progress::{AttemptsBefore, Progress, has_saga_backlog, next_due};
+use super::progress::{AttemptsBefore, Progress, has_events_before_timeouts, next_due};
 use crate::app::App;
 use crate::service::store_read;
 use crate::store::{Backend, Error, Signal, delay_millis, from_millis};
@@ -134,7 +134,7 @@ impl<DB: Backend> TestApp<DB> {
         match has_clock {
             true => self.settle(deadline).await?,
             false => self
-                .handle_saga_backlog(deadline)
+                .handle_events_before_timeouts(deadline)
                 .await
                 .map_err(TestError::of)?,
         }
@@ -214,8 +214,8 @@ impl<DB: Backend> TestApp<DB> {
     }
 
     /// These events occurred before the deadlines that are about to pass.
-    async fn handle_saga_backlog(&self, deadline: Instant) -> Result<(), Error> {
-        while has_saga_backlog(&self.outbox, &self.broker.finished()).await?
+    async fn handle_events_before_timeouts(&self, deadline: Instant) -> Result<(), Error> {
+        while has_events_before_timeouts(&self.outbox, &self.broker.finished()).await?
             && Instant::now() < deadline
         {
             self.outbox.inner.signals.send(Signal::Events);

@@ -6,7 +6,7 @@
 //! 3. **Commit** the inbox rows, the handlers' changes and their events.
 //! 4. **Record** the result in the spans, the log, the metrics and the circuit (`record.rs`).
 //!
-//! Under a backlog, `shared.rs` calls first, and reserves the key with a commit that other messages share.
+//! On a busy instance, `shared.rs` calls first, and reserves the key with a commit that other messages share.
 //!
 //! `batching.rs` decides which messages are in one attempt, and `calls.rs` which are in one call. `loops.rs` finds
 //! handlers that trigger themselves. `early_commit.rs` repairs an attempt whose handler has committed its inbox row.

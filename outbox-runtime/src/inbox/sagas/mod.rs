@@ -1,10 +1,10 @@
-//! The timeouts of sagas. `task.rs` parks a message for each one that is due, and `backlog.rs` lets it wait for earlier
-//! events. `count.rs` reports the running sagas.
+//! The timeouts of sagas. `task.rs` parks a message for each one that is due, and `timeout_gate.rs` lets it wait for
+//! earlier events. `count.rs` reports the running sagas.
 
-mod backlog;
 mod count;
 mod task;
+mod timeout_gate;
 
-pub(crate) use self::backlog::SagaBacklog;
 pub(crate) use self::count::SagaCountTask;
 pub(crate) use self::task::SagaTask;
+pub(crate) use self::timeout_gate::TimeoutGate;

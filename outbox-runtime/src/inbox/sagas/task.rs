@@ -5,13 +5,13 @@ use async_trait::async_trait;
 use tokio::sync::watch;
 use tracing::Level;
 
-use super::backlog::SagaBacklog;
+use super::timeout_gate::TimeoutGate;
 use crate::inbox::context::Context;
 use crate::service::store_read;
 use crate::store::{Error, Signal, from_millis};
 use crate::task::Task;
 
-/// Delay before the next attempt at a timeout that waits for the backlog, or whose saga is locked.
+/// Delay before the next attempt at a timeout that waits for earlier events, or whose saga is locked.
 const BUSY_DELAY: Duration = Duration::from_millis(100);
 
 /// Maximum number of sagas whose timeouts fire in one transaction. Their events wait for its end.
@@ -23,15 +23,15 @@ const FORCED: &str = "a timeout fires although events from before its deadline m
 /// Fires the timeouts of sagas.
 pub(crate) struct SagaTask {
     context: Arc<Context>,
-    backlog: SagaBacklog,
+    gate: TimeoutGate,
     signals: watch::Receiver<u64>,
 }
 
 impl SagaTask {
-    pub(crate) fn new(context: &Arc<Context>, backlog: SagaBacklog) -> Self {
+    pub(crate) fn new(context: &Arc<Context>, gate: TimeoutGate) -> Self {
         Self {
             context: Arc::clone(context),
-            backlog,
+            gate,
             signals: context.service.signals.subscribe(Signal::Parked),
         }
     }
@@ -61,19 +61,19 @@ impl Task for SagaTask {
         for saga in context.handlers.sagas() {
             let known = context.consumers();
             if known.paused.contains(saga) {
-                self.backlog.end_wait(saga);
+                self.gate.end_wait(saga);
                 continue;
             }
             let wait = self.next_timeout(saga).await?.unwrap_or(i64::MAX);
-            let next = self.backlog.prepare(&context.service, from_millis(wait));
+            let next = self.gate.prepare(&context.service, from_millis(wait));
             if wait > 0 {
-                self.backlog.end_wait(saga);
+                self.gate.end_wait(saga);
                 delay = delay.min(next);
                 continue;
             }
             delay = delay.min(BUSY_DELAY);
             let event_types = known.event_types_of(saga);
-            let ready = self.backlog.ready_timeouts(
+            let ready = self.gate.ready_timeouts(
                 &context.service,
                 saga,
                 &event_types,
@@ -116,7 +116,7 @@ impl Task for SagaTask {
 
     fn failed(&mut self, error: &Error) {
         if error.is_transient() {
-            self.backlog.restart();
+            self.gate.restart();
         }
     }
 }

@@ -6,7 +6,7 @@
 //! A message shares its commit if all of this holds:
 //!
 //! - **Settings and attribute allow it** ([`obstacle`]), and the database runs at `READ COMMITTED`.
-//! - **The message is ordinary, and there is a backlog** ([`Choice::allows`]).
+//! - **The message is ordinary, and the instance is busy** ([`Choice::allows`]).
 //! - **The handler's work is simple** ([`Footprint`]), and was so for its earlier messages. For each one that was not, has
 //!   failed or was a duplicate, four more get their own transaction. For each one that a shared commit had to leave out,
 //!   64 do.
@@ -29,10 +29,11 @@ use crate::unit_of_work::Footprint;
 
 /// The connections of reader and committer, and one for all other tasks.
 const SPARE_CONNECTIONS: usize = 3;
-/// A backlog has this number of lanes for each permit. With fewer, transactions side by side need fewer round trips.
-const BACKLOG_LANES: usize = 3;
-/// A backlog lasts this much longer, because each shared commit closes many lanes at once.
-const BACKLOG_LINGERS: Duration = Duration::from_millis(100);
+/// An instance is busy from this number of open lanes for each permit. With fewer, transactions side by side need fewer
+/// round trips.
+const BUSY_LANES: usize = 3;
+/// An instance stays busy this much longer, because each shared commit closes many lanes at once.
+const BUSY_LINGERS: Duration = Duration::from_millis(100);
 /// The debt for a message that could not share. So a handler stops if that applies to more than a fifth.
 const DEBT_ALONE: usize = 4;
 /// The debt for a message that has failed a shared commit, which costs about a dozen transactions.
@@ -51,8 +52,8 @@ pub(crate) struct Choice {
     debts: BTreeMap<usize, AtomicUsize>,
     /// The handlers and reasons that are in the log.
     logged: Mutex<BTreeSet<(usize, &'static str)>>,
-    backlog_lanes: usize,
-    backlog_until: Mutex<Instant>,
+    busy_lanes: usize,
+    busy_until: Mutex<Instant>,
     has_ended: AtomicBool,
 }
 
@@ -79,8 +80,8 @@ impl Choice {
         (!debts.is_empty()).then(|| Self {
             debts,
             logged: Mutex::default(),
-            backlog_lanes: BACKLOG_LANES.saturating_mul(context.connections.concurrency),
-            backlog_until: Mutex::new(Instant::now() + context.options.timers.backlog_margin),
+            busy_lanes: BUSY_LANES.saturating_mul(context.connections.concurrency),
+            busy_until: Mutex::new(Instant::now() + context.options.timers.backlog_margin),
             has_ended: AtomicBool::new(false),
         })
     }
@@ -93,7 +94,7 @@ impl Choice {
         needs_care: bool,
         open_lanes: impl FnOnce() -> usize,
     ) -> bool {
-        self.trusts(handler) && self.has_backlog(open_lanes()) && !needs_care
+        self.trusts(handler) && self.is_busy(open_lanes()) && !needs_care
     }
 
     pub(super) fn trusts(&self, handler: Handler) -> bool {
@@ -102,10 +103,10 @@ impl Choice {
             && !self.has_ended.load(Ordering::Relaxed)
     }
 
-    fn has_backlog(&self, open_lanes: usize) -> bool {
-        let (mut until, now) = (lock(&self.backlog_until), Instant::now());
-        if open_lanes >= self.backlog_lanes {
-            *until = (now + BACKLOG_LINGERS).max(*until);
+    fn is_busy(&self, open_lanes: usize) -> bool {
+        let (mut until, now) = (lock(&self.busy_until), Instant::now());
+        if open_lanes >= self.busy_lanes {
+            *until = (now + BUSY_LINGERS).max(*until);
         }
         now < *until
     }
@@ -192,7 +193,7 @@ fn obstacle(
 
 fn obstacle_in_options(context: &Context, slots: &AllSlots) -> Option<(String, bool)> {
     let (concurrency, prefetch) = (context.connections.concurrency, context.options.prefetch);
-    let lanes = concurrency.saturating_mul(BACKLOG_LANES);
+    let lanes = concurrency.saturating_mul(BUSY_LANES);
     let needed = concurrency.saturating_add(SPARE_CONNECTIONS);
     let pool = context.store().max_connections() as usize;
     let (batch, has_slots) = (context.options.batch, slots.for_each_consumer() > 1);
@@ -208,7 +209,7 @@ fn obstacle_in_options(context: &Context, slots: &AllSlots) -> Option<(String, b
              `max_connections` to {needed}, or lower `concurrency`"
         ),
         _ if prefetch < lanes => format!(
-            "`prefetch` is {prefetch}, but a backlog begins at {BACKLOG_LANES} times `concurrency`; raise it to at least {lanes}"
+            "`prefetch` is {prefetch}, but a backlog begins at {BUSY_LANES} times `concurrency`; raise it to at least {lanes}"
         ),
         None => return None,
     };

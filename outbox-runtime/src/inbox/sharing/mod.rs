@@ -1,4 +1,4 @@
-//! Under a backlog, ordinary handlers share their loads and commits. `docs/decisions/shared-commits.md` has the reasons.
+//! On a busy instance, ordinary handlers share their loads and commits. `docs/decisions/shared-commits.md` has the reasons.
 //!
 //! 1. `choice.rs` decides whether a message takes this way.
 //! 2. It holds its key in this instance (`keys.rs`), and `reader.rs` checks that it is new.

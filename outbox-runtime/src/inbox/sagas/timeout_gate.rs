@@ -37,8 +37,8 @@ const REQUEST_INTERVAL: Duration = Duration::from_millis(500);
 const LEAD: Duration = Duration::from_millis(200);
 const QUERYING: &str = "querying the backlog before the timeouts of sagas";
 
-/// The backlog for which the timeouts of this instance wait.
-pub(crate) struct SagaBacklog {
+/// Holds back the timeouts of this instance until the events from before their deadlines are handled.
+pub(crate) struct TimeoutGate {
     options: ConsumerOptions,
     lag: SubscriptionLag,
     /// The number of partitions that the instances lease.
@@ -78,7 +78,7 @@ pub(super) struct Ready {
     pub(super) is_forced: bool,
 }
 
-impl SagaBacklog {
+impl TimeoutGate {
     pub(crate) fn new(context: &Context, lag: &SubscriptionLag, source: &Source) -> Self {
         Self {
             options: context.options.clone(),

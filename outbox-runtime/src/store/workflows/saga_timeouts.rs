@@ -1,11 +1,11 @@
-//! The backlog for which the timeouts of sagas wait. Times are Unix milliseconds by the database's clock.
+//! Finds out which timeouts of sagas can fire. Times are Unix milliseconds by the database's clock.
 
 use uuid::Uuid;
 
 use crate::store::{Session, SqlResult, Store, own_lane};
 
 /// A row of `saga_instances.sql`: owner, end of the lease, number of partitions, and lag in milliseconds. A release that
-/// does not wait for the backlog reports no lag.
+/// does not wait for earlier events reports no lag.
 pub type InstanceLag = (Uuid, i64, i64, Option<i64>);
 
 /// A row of `saga_ready.sql`: key, deadline, and whether a message from before the deadline is still parked.

@@ -26,8 +26,7 @@ pub(crate) struct SubscribingInbox {
     /// The time for which events must wait to be a backlog.
     pub(crate) separate_after: Duration,
     /// The lanes and bytes that the inbox holds for all of its subscriptions.
-    pub(crate) prefetch: usize,
-    pub(crate) prefetch_bytes: usize,
+    pub(crate) prefetch: (usize, usize),
     /// The broker cancels it if the audiences have changed. The inbox then drops the unfinished deliveries, and
     /// subscribes again.
     pub(crate) withdrawn: CancellationToken,

@@ -36,6 +36,9 @@ const RETRY: Duration = Duration::from_secs(2);
 /// The pause before a subscription reports its end, so that a cause that lasts makes no busy loop.
 const END_DELAY: Duration = Duration::from_millis(20);
 
+/// How often a cohort looks for free lanes. Its feed signals only when half of them are free, which long jobs can prevent.
+const REFILL_INTERVAL: Duration = Duration::from_millis(100);
+
 const SUBSCRIBING: &str = "subscribing";
 
 pub(super) struct PartitionDeliveries {
@@ -162,8 +165,11 @@ impl Deliveries for PartitionDeliveries {
             if let Some(delivery) = self.streams.iter_mut().find_map(|kind| pop(kind)) {
                 return Ok(Some(delivery));
             }
+            let [_, cohorts, _] = &self.streams;
+            let lacks_room = cohorts.iter().any(|one| one.feed.0.state().has_queue());
             tokio::select! {
                 () = self.opener.ready.notified() => {}
+                () = sleep(REFILL_INTERVAL), if lacks_room => {}
                 Some(opened) = self.opening.next() => self.add(opened),
             }
         }

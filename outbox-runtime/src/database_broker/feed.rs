@@ -4,7 +4,8 @@
 //! serves all of them, and puts each row into the queue of its partition. A feed is that queue, with the state that the
 //! reader's task and the subscription's task share.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use async_trait::async_trait;
@@ -22,6 +23,8 @@ use crate::lock::lock;
 use crate::log_reader::Memory;
 use crate::service::Service;
 use crate::store::{Ahead, Cohort, LogContent, LogRow, PartitionRow, Unreadable};
+
+const LANE_HASHER: BuildHasherDefault<DefaultHasher> = BuildHasherDefault::new();
 
 pub(super) struct Feed {
     pub(super) wanted: Wanted,
@@ -89,8 +92,11 @@ pub(super) struct State {
     /// The size of the queued and the unacknowledged events.
     bytes: usize,
     unacknowledged_bytes: usize,
-    /// For a cohort: the number of unacknowledged events of each ordering key.
-    lanes: HashMap<(String, String), usize>,
+    /// For a cohort: the number of unacknowledged events of each ordering key, by its hash.
+    lanes: BTreeMap<u64, usize>,
+    /// For a cohort: the subscription is woken when this number of lanes is left. Waking it for each free one would slow
+    /// down fast handlers.
+    refill_at: usize,
 }
 
 struct Event {
@@ -111,6 +117,10 @@ impl State {
     /// Whether events wait for an open subscription.
     pub(super) fn has_events(&self) -> bool {
         self.held().messages > 0 && !self.is_closed
+    }
+
+    pub(super) fn has_queue(&self) -> bool {
+        !self.queue.is_empty()
     }
 
     /// The types of the unfinished events, the oldest first.
@@ -157,7 +167,8 @@ impl Feed {
         let is_behind = matches!(self.wanted.role, Role::Behind(..));
         let (message, decode_error) = match row.content {
             LogContent::Message(message)
-                if wants(&message.metadata.event_type) && self.is_for_it(&message.metadata) =>
+                if wants(&message.metadata.event_type)
+                    && self.is_for_it(&message.metadata.event_type) =>
             {
                 (message, None)
             }
@@ -191,13 +202,12 @@ impl Feed {
         true
     }
 
-    /// Whether an event has a consumer here. A consumer can be newer than the subscription, so the list is asked each time.
-    fn is_for_it(&self, event: &Metadata) -> bool {
+    /// Whether an event type has a consumer here. A consumer can be newer than the subscription, so the list is asked each time.
+    pub(super) fn is_for_it(&self, event_type: &str) -> bool {
         let (Some(inbox), state) = (&self.wanted.inbox, self.state()) else {
             return true;
         };
-        let any =
-            |condition: &dyn Fn(&str) -> bool| inbox.consumers.any_of(&event.event_type, condition);
+        let any = |condition: &dyn Fn(&str) -> bool| inbox.consumers.any_of(event_type, condition);
         match &self.wanted.role {
             Role::Group if state.ahead.is_apart() => {
                 any(&|one| !state.ahead.behind.contains_key(one))
@@ -250,17 +260,17 @@ impl Feed {
         // room with this event in hand, and the events of the front would wait behind it.
         let mut lane = None;
         if let (Role::Behind(..), Some(inbox)) = (&self.wanted.role, &self.wanted.inbox) {
-            let key = state.queue.front()?.message.metadata.ordering_key();
-            let prefetch = Memory {
-                messages: inbox.prefetch,
-                bytes: inbox.prefetch_bytes,
-            };
-            let room = room_of_feed(prefetch, self.wanted.cohort_feeds.len());
+            let event = &state.queue.front()?.message.metadata;
+            let aggregate = event.aggregate.as_ref();
+            let key = aggregate.map(|one| (&one.aggregate_type, &one.aggregate_id));
+            let key = LANE_HASHER.hash_one(key.ok_or(event.message_id));
+            let room = room_of_feed(inbox.prefetch, self.wanted.cohort_feeds.len());
+            state.refill_at = room.messages / 2;
             let has_lane = state.lanes.len() < room.messages || state.lanes.contains_key(&key);
             if !has_lane || state.unacknowledged_bytes >= room.bytes {
                 return None;
             }
-            *state.lanes.entry(lane.insert(key).clone()).or_default() += 1;
+            *state.lanes.entry(*lane.insert(key)).or_default() += 1;
         }
         let event = state.queue.pop_front()?;
         let bytes = event.message.bytes();
@@ -304,7 +314,7 @@ struct Answer {
     row: Option<(Shard, i64)>,
     bytes: usize,
     /// Its key in [`State::lanes`].
-    lane: Option<(String, String)>,
+    lane: Option<u64>,
     audience: Arc<Audience>,
 }
 
@@ -316,9 +326,6 @@ impl Acknowledge for Answer {
         if state.acknowledged.is_empty() {
             feed.reader.notify_one();
         }
-        if state.unacknowledged.len() >= feed.wanted.prefetch || self.lane.is_some() {
-            feed.ready.notify_one();
-        }
         if let Some(key) = &self.lane
             && let Some(events) = state.lanes.get_mut(key)
         {
@@ -326,6 +333,10 @@ impl Acknowledge for Answer {
             if *events == 0 {
                 state.lanes.remove(key);
             }
+        }
+        let can_refill = self.lane.is_some() && state.lanes.len() <= state.refill_at;
+        if can_refill || state.unacknowledged.len() >= feed.wanted.prefetch {
+            feed.ready.notify_one();
         }
         state.unacknowledged_bytes -= self.bytes;
         state.acknowledged.extend(row);

@@ -17,13 +17,12 @@ use super::feed::{Feed, Phase};
 use super::limits::TIMEOUT;
 use super::partition::Partition;
 use super::positions::{Positions, join_group};
-use super::separation::Regrouped;
 use super::source::{ReaderKey, Source, Takeover};
 use crate::error::error_text;
 use crate::log_reader::{Context, Limits, LogReader, Memory, Shards};
 use crate::policy::backlog::{BacklogTimer, EventCounts, TOLERATED_EVENTS, Workloads};
 use crate::policy::backoff::Backoff;
-use crate::store::{Error, Progress, ShardSet, Signal, partition_of, shards_of};
+use crate::store::{Cohort, Error, Progress, ShardSet, Signal, partition_of, shards_of};
 
 const LIMITS: Limits = Limits {
     held: Memory {
@@ -194,8 +193,20 @@ impl Reader {
         }
         if self.log.task.is_due() && self.can_read() {
             let held = self.held();
+            self.log.event_types = self.types_of_front();
             self.log.start(&self.context, held, &mut self.shards).await;
         }
+    }
+
+    /// The event types that the front needs while it passes a backlog. Fetching and decoding the backlog's rows only to drop
+    /// them would take processor time from its handlers.
+    fn types_of_front(&self) -> Option<Vec<String>> {
+        let feeds = self.partitions.values().map(|one| &one.feed);
+        feeds.clone().find(|one| one.state().ahead.is_apart())?;
+        let all = feeds.clone().flat_map(|one| &one.wanted.event_types);
+        let mut all = BTreeSet::from_iter(all);
+        all.retain(|one| feeds.clone().any(|feed| feed.is_for_it(one)));
+        Some(all.into_iter().cloned().collect())
     }
 
     fn held(&self) -> Memory {
@@ -253,12 +264,9 @@ impl Reader {
         let changes = Vec::from_iter(
             all.filter_map(|(&number, one)| Some((number, one.regroup(workloads.as_ref())?))),
         );
-        let (mut left, mut returned) = (BTreeSet::new(), BTreeSet::new());
-        for (number, change) in changes {
-            match change {
-                Regrouped::Left(consumers) => left.extend(consumers),
-                Regrouped::Returned(consumers) => returned.extend(consumers),
-            }
+        let mut left = Cohort::new();
+        for (number, consumers) in changes {
+            left.extend(consumers);
             self.leave(number);
         }
         let outbox = self.context.service.name();
@@ -266,12 +274,6 @@ impl Reader {
             info!(
                 consumer,
                 outbox, "the consumer has a backlog; the others pass it"
-            );
-        }
-        for consumer in returned {
-            debug!(
-                consumer,
-                outbox, "the consumer has caught up in some partitions"
             );
         }
     }

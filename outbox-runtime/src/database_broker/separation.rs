@@ -10,6 +10,8 @@
 //! A change only edits the stored positions (`store/log/ahead.rs`), and withdraws the subscription. The next subscription
 //! opens the readers that the positions describe, exactly as after a crash. `docs/decisions/backlogs.md` has the reasons.
 
+use tracing::debug;
+
 use super::feed::Role;
 use super::partition::{Partition, recent};
 use crate::broker::audience::SubscribingInbox;
@@ -17,36 +19,30 @@ use crate::log_reader::Memory;
 use crate::policy::backlog::{WINDOWS_APART, Workloads, leaving};
 use crate::store::Cohort;
 
-/// The consumers that have left their reader in a partition, or have returned to the front.
-pub(super) enum Regrouped {
-    Left(Cohort),
-    Returned(Cohort),
-}
-
 impl Partition {
-    /// `workloads` is set if the reader has a backlog. After a change, the reader must leave the partition at once, which
-    /// stores the new positions.
-    pub(super) fn regroup(&mut self, workloads: Option<&Workloads>) -> Option<Regrouped> {
+    /// `workloads` is set if the reader has a backlog. After a change, it returns the consumers that have left, which are
+    /// none if some have returned. The reader must then leave the partition at once, which stores the new positions.
+    pub(super) fn regroup(&mut self, workloads: Option<&Workloads>) -> Option<Cohort> {
         let inbox = self.feed.wanted.inbox.clone()?;
         let workloads = workloads.filter(|_| self.feed.state().has_events());
-        let regrouped = match &self.feed.wanted.role {
+        let left = match &self.feed.wanted.role {
             Role::Group => self.regroup_front(&inbox, workloads)?,
             Role::Behind(group, cohort) => {
                 let mut own = workloads?.clone();
                 own.retain(|consumer, _| cohort.contains(consumer));
-                Regrouped::Left(group.state().ahead.separate(leaving(&own, false))?)
+                group.state().ahead.separate(leaving(&own, false))?
             }
             Role::History(_) => return None,
         };
         inbox.withdrawn.cancel();
-        Some(regrouped)
+        Some(left)
     }
 
     fn regroup_front(
         &mut self,
         inbox: &SubscribingInbox,
         workloads: Option<&Workloads>,
-    ) -> Option<Regrouped> {
+    ) -> Option<Cohort> {
         let (since, mut state) = (self.separable_since?, self.feed.state());
         let ahead = &mut state.ahead;
         let left = workloads.and_then(|all| {
@@ -56,28 +52,30 @@ impl Partition {
             ahead.separate(leaving(&own, ahead.is_apart()))
         });
         let may_return = since.elapsed() >= inbox.separate_after.saturating_mul(WINDOWS_APART);
-        let regrouped = match left {
-            Some(left) => Regrouped::Left(left),
+        let left = match left {
+            Some(left) => left,
             None if may_return && ahead.is_apart() => {
                 // Both must be at the end of the outbox. If a long job holds one of them back, the other one would
                 // have to repeat all events since then.
                 let end = ahead.positions().fold(ahead.anchor().up_to, i64::max);
-                Regrouped::Returned(ahead.rejoin(recent(&mut self.target, end))?)
+                let consumers = ahead.rejoin(recent(&mut self.target, end))?;
+                debug!(?consumers, "the consumers have caught up in a partition");
+                Cohort::new()
             }
             None => return None,
         };
         (self.progress.position, self.progress.ahead) = (ahead.lowest(), Some(ahead.clone()));
-        Some(regrouped)
+        Some(left)
     }
 }
 
 /// The lanes and bytes that each of the `feeds` of all cohorts may have unacknowledged. Together, they leave a quarter of
 /// the inbox's prefetch to the front.
-pub(super) fn room_of_feed(prefetch: Memory, feeds: usize) -> Memory {
+pub(super) fn room_of_feed((lanes, bytes): (usize, usize), feeds: usize) -> Memory {
     let part = |all: usize| (all / 4 * 3 / feeds.max(1)).max(1);
     Memory {
-        messages: part(prefetch.messages),
-        bytes: part(prefetch.bytes),
+        messages: part(lanes),
+        bytes: part(bytes),
     }
 }
 
@@ -87,12 +85,8 @@ mod tests {
 
     #[test]
     fn the_feeds_of_cohorts_leave_a_quarter_of_the_prefetch() {
-        let prefetch = Memory {
-            messages: 256,
-            bytes: 6_400,
-        };
         for (feeds, lanes, bytes) in [(1, 192, 4_800), (16, 12, 300), (400, 1, 12)] {
-            let room = room_of_feed(prefetch, feeds);
+            let room = room_of_feed((256, 6_400), feeds);
             assert_eq!((room.messages, room.bytes), (lanes, bytes));
         }
     }

@@ -1,3 +1,9 @@
+//! Why an attempt has failed.
+//!
+//! The user's error only says whether a retry can help. That is not enough: a version conflict must be repeated at once, an
+//! outage of the own database must open no circuit, and a commit without a response may have succeeded. So a [`Failure`] adds
+//! what the runtime knows.
+
 use std::any::Any;
 use std::error::Error as StdError;
 use std::time::Duration;
@@ -154,6 +160,14 @@ impl Failure {
 
     pub(super) fn timed_out(limit: Duration) -> Self {
         Self::of_handler(&HandlerError::transient(HandlerTimeout(limit)))
+    }
+
+    /// The runtime has kept the user's code from running or finishing. A retry can succeed.
+    pub(super) fn of_runtime(reason: &'static str) -> Self {
+        Self {
+            cause: FailureCause::Runtime,
+            ..Self::of_handler(&HandlerError::transient(reason))
+        }
     }
 
     /// The handler was not called, because a retry could not change the result.

@@ -23,7 +23,7 @@ use crate::policy::backlog::{
 
 /// One long job must not make its consumer look slow for hours, so a message counts with at most this time.
 const MAX_COUNTED: Duration = Duration::from_millis(500);
-/// The mean covers about this number of messages. With fewer, one slow commit would divide equally fast consumers.
+/// The mean covers about this number of messages.
 const MEAN_OF: u32 = 512;
 /// A consumer is fast if it needs less than this for a message.
 const FAST: Duration = Duration::from_millis(5);
@@ -42,7 +42,11 @@ impl Load {
     /// Records that a consumer has handled or parked a number of messages since a time.
     pub(super) fn add(&self, consumer: &str, since: Instant, messages: usize) {
         let messages = u32::try_from(messages).unwrap_or(MEAN_OF);
-        let time = since.elapsed().min(MAX_COUNTED.saturating_mul(messages));
+        // A stall of the database hits only the few messages that are running. It must not divide equally fast consumers.
+        let most = self
+            .mean(consumer)
+            .map_or(MAX_COUNTED, |mean| (mean * 8).clamp(FAST * 4, MAX_COUNTED));
+        let time = since.elapsed().min(most.saturating_mul(messages));
         let mut all = lock(&self.times);
         match all.get_mut(consumer) {
             Some(own) if own.1 < MEAN_OF => *own = (own.0 + time, own.1 + messages),

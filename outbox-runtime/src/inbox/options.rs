@@ -54,6 +54,7 @@ pub struct ConsumerOptions {
     concurrency: Option<usize>,
     pub(super) batch: Option<usize>,
     pub(super) prefetch: usize,
+    pub(super) is_prefetch_set: bool,
     pub(super) prefetch_bytes: usize,
     pub(super) backoff: Backoff,
     retry: RetryPolicy,
@@ -80,6 +81,7 @@ impl ConsumerOptions {
             concurrency: None,
             batch: None,
             prefetch: 256,
+            is_prefetch_set: false,
             prefetch_bytes: 64 << 20,
             backoff: Backoff::default(),
             retry: RetryPolicy::new(),
@@ -149,11 +151,14 @@ impl ConsumerOptions {
 
     /// Maximum number of messages that are received from the broker and not finished. Default: 256. Minimum: 1.
     ///
+    /// With `DatabaseBroker`, the default rises to twice the highest `concurrency` of an external call, because running
+    /// requests can use half of it.
+    ///
     /// Parked messages are finished. Messages that wait behind another one of their aggregate count only towards
     /// [`prefetch_bytes`](Self::prefetch_bytes), so that an aggregate whose handler hangs does not stop the others.
     #[must_use]
     pub fn prefetch(mut self, messages: usize) -> Self {
-        self.prefetch = messages;
+        (self.prefetch, self.is_prefetch_set) = (messages, true);
         self
     }
 

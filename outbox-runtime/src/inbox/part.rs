@@ -1,3 +1,7 @@
+//! Checks and registers the consumers of a program, and then starts their engine.
+//!
+//! Both `App` and `Consumer` run consumers, and each is generic over the database. This part is not, so it is compiled only once.
+
 use std::sync::{Arc, Mutex};
 
 use futures_util::future::BoxFuture;
@@ -147,11 +151,19 @@ impl ConsumerPart {
 
     fn context(&self, handlers: Handlers, list: &ConsumerList, stop: CancellationToken) -> Context {
         let service = self.typed.untyped();
+        let mut options = self.options.clone().with_stored_names(&handlers.names);
+        // Other brokers have a prefetch of their own, which the running requests would fill.
+        if self.source.reads_outbox() && !options.is_prefetch_set {
+            let needed = handlers
+                .calls()
+                .map(|call| call.concurrency.saturating_mul(2));
+            options.prefetch = needed.fold(options.prefetch, usize::max);
+        }
         Context {
             service: service.clone(),
             typed: Arc::clone(&self.typed),
             connections: Connections::new(service, &self.options),
-            options: self.options.clone().with_stored_names(&handlers.names),
+            options,
             health: self.health.clone(),
             counters: self.counters.with_names(&handlers.names),
             states: Arc::clone(&self.states),

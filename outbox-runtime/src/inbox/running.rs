@@ -70,15 +70,15 @@ impl Running {
     }
 }
 
-/// Whether an instance with a valid lease has been running a message for some seconds. `false` if that can't be read.
-pub(super) async fn is_listed(context: &Context, consumer: &str, id: MessageId) -> bool {
+/// Whether an instance with a valid lease has been running one of these messages for some seconds. `false` if that can't be read.
+pub(super) async fn is_listed(context: &Context, consumer: &str, ids: &[MessageId]) -> bool {
     let all = store_read!(
         context.service,
         "reading the running messages",
         running_messages()
     );
     let mut all = all.iter().flatten();
-    all.any(|run| run.consumer == consumer && run.message_id == id)
+    all.any(|run| run.consumer == consumer && ids.contains(&run.message_id))
 }
 
 fn identities(all: &[RunningMessage]) -> BTreeSet<(&str, Uuid, bool)> {

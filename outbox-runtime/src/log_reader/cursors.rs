@@ -1,3 +1,8 @@
+//! How far each shard has been read, and which ids below that are still missing.
+//!
+//! One "last id" would not do. A row with a lower id can commit later, and a shard that was just taken over starts at an older
+//! position than the others. So each cursor has its gaps, and cursors merge when they meet.
+
 use super::gaps::{Gaps, SkippedGaps};
 use super::ranges::Ranges;
 use crate::domain::Shard;

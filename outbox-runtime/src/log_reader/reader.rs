@@ -1,3 +1,8 @@
+//! Runs the statements that read the outbox, within a limit of memory.
+//!
+//! A backlog can be larger than the memory, and a single row can be too. So a read asks for only as many rows as fit, and the
+//! database measures them first if earlier ones were large. `mod.rs` explains why no row is skipped.
+
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -34,6 +39,8 @@ pub(crate) struct LogReader {
     poll_pause: Duration,
     connection: Arc<KeptConnection>,
     pub(crate) cursors: Cursors,
+    /// If it is set, the next reads may leave out the rows of other event types.
+    pub(crate) event_types: Option<Vec<String>>,
     round: Option<Round>,
     statement: JoinSet<Result<(ReadRange, LogRead), Error>>,
     result: Option<Result<(ReadRange, LogRead), Error>>,
@@ -91,6 +98,7 @@ impl LogReader {
             poll_pause: Duration::ZERO,
             connection: Arc::new(KeptConnection::new(service.clone())),
             cursors: Cursors::default(),
+            event_types: None,
             round: None,
             statement: JoinSet::new(),
             result: None,
@@ -334,6 +342,7 @@ impl LogReader {
             true => messages.min(widened(limit, range.shards.len())),
             false => limit,
         };
+        let event_types = self.event_types.clone();
         let read = async move {
             let request = LogRequest {
                 renews_plans: false,
@@ -348,6 +357,7 @@ impl LogReader {
                 } else {
                     ShardSet::EMPTY
                 },
+                event_types: event_types.as_deref(),
                 with_snapshot: !range.skipped.is_empty(),
                 measured,
                 max_row_bytes,

@@ -147,6 +147,7 @@ impl Service {
             measured: false,
             max_row_bytes: usize::MAX,
             anchor: None,
+            event_types: None,
         };
         let mut connection = self.connection().await?;
         let read = self.store.read_log(&mut *connection, &request).await;

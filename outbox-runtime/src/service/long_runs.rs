@@ -1,4 +1,7 @@
 //! The handlers and external calls that have been running in this process for some seconds.
+//!
+//! Shutdowns, redeliveries and operators must treat a long job differently from other messages. A timeout in the attribute does
+//! not show how long a run really takes. So each run is listed once it has lasted for 5 s, and short ones cost no lock.
 
 use std::collections::BTreeMap;
 use std::pin::pin;

@@ -36,6 +36,8 @@ async fn equally_slow_consumers_read_together_until_one_is_faster() {
     assert!(!together.is_empty());
     assert!(together.iter().all(|(one, other)| one == other));
 
+    // The import becomes even slower, so that the test does not depend on how many events the means have seen.
+    shop.paces.millis[0].store(500, SeqCst);
     shop.paces.millis[1].store(0, SeqCst);
     eventually!(shop.lacking(TOTALS).await == 0);
     assert!(shop.lacking(IMPORTS).await > ROWS as usize / 4);

@@ -34,15 +34,16 @@ async fn start_requests(
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn each_of_the_four_steps_of_a_call_writes_once() {
+async fn each_step_of_a_parked_call_writes_once() {
     let (fixture, provider) = (postgres().await, Provider::default());
     fixture.run_sql(COUNT_WRITES).await;
     let _app = start(&fixture, &["retry"], &provider).await;
     fixture.wait_for(HANDLED, 1).await;
     fixture.wait_for(LANES, 0).await;
+    // It is parked, taken and put back, claimed, answered, and taken by its handler.
     assert_eq!(
         (fixture.number(WRITES).await, provider.counts()),
-        (4, (1, 1))
+        (5, (1, 1))
     );
 }
 

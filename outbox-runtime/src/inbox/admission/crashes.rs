@@ -18,7 +18,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use tokio::sync::OwnedRwLockReadGuard;
-use tokio::time::{Instant, sleep, timeout_at};
+use tokio::time::{Instant, sleep};
 use tracing::{Level, warn};
 
 use super::suspects::{Suspect, Suspects};
@@ -33,14 +33,14 @@ use crate::lock::lock;
 use crate::store::{AttemptStep, EarlierRow, Error, Receipt};
 
 /// The number of runs as a suspect that a message must fail to survive, to become a dead letter.
-const MAX_RUNS: i32 = 3;
+pub(super) const MAX_RUNS: i32 = 3;
 /// The number of attempts that are watched after a lease has expired. Duplicates don't count.
 const WATCHED_ATTEMPTS: usize = 1_000;
 /// The number of retries that are watched after a start beside another lease. Parked messages don't wait until the
 /// lease of a crashed instance has expired.
 const WATCHED_RETRIES: usize = 100;
-/// Delay before an attempt that another instance may be making.
-pub(super) const BUSY_DELAY: Duration = Duration::from_millis(200);
+/// The pause before a handler that could not begin asks again. It also waits this long for its turn as a suspect.
+pub(crate) const DEFERRAL: Duration = Duration::from_millis(500);
 /// Within this time, a living instance has deleted the row of a handler, or lists the message in `inbox_running`.
 const MIN_AGE: Duration = Duration::from_secs(10);
 
@@ -146,41 +146,18 @@ impl CrashWatch {
         }
     }
 
-    /// Waits until a delivered message may run.
+    /// Waits until a delivered message may run. Returns `None` as [`begin_watched`](Self::begin_watched) does, and the
+    /// next call must then have `was_deferred`.
     pub(crate) async fn begin_delivered(
         &self,
         consumer: &str,
         id: MessageId,
-    ) -> Result<RunGuard, Error> {
-        if !self.is_watching() || Box::pin(self.is_redelivery(consumer, id)).await {
-            return Ok(self.begin_unwatched().await);
-        }
-        loop {
-            let guard = self.begin_watched((consumer.to_owned(), id)).await?;
-            if guard.watched.is_some() || self.context.stop.is_cancelled() {
-                return Ok(guard);
-            }
-        }
-    }
-
-    /// Records the attempt of a handler, and waits until it may run. If another instance may be making it too, the
-    /// result is an unwatched guard after a pause, and the caller asks again.
-    pub(crate) async fn begin_watched(&self, attempt: AttemptId) -> Result<RunGuard, Error> {
-        if let Some(guard) = Box::pin(self.watch(attempt, None)).await? {
-            return Ok(guard);
-        }
-        sleep(BUSY_DELAY).await;
-        Ok(self.begin_unwatched().await)
-    }
-
-    /// Records the request of a claimed call, and waits until it may run. Returns `None` if it is a suspect that still
-    /// waits for others at `start_by`.
-    pub(crate) async fn begin_claimed(
-        &self,
-        attempt: AttemptId,
-        start_by: Instant,
+        was_deferred: bool,
     ) -> Result<Option<RunGuard>, Error> {
-        Box::pin(self.watch(attempt, Some(start_by))).await
+        if was_deferred || self.is_watching() && !Box::pin(self.is_redelivery(consumer, id)).await {
+            return Box::pin(self.begin_watched((consumer.to_owned(), id), None)).await;
+        }
+        Ok(Some(self.begin_unwatched().await))
     }
 
     /// Records that the process has survived an attempt. It outlasts an outage of the database, because the row would
@@ -193,6 +170,9 @@ impl CrashWatch {
             failures += 1;
             let backoff = sleep(self.context.options.database_backoff(failures));
             self.context.stop.run_until_cancelled(backoff).await;
+        }
+        if guard.suspect.is_some() {
+            Box::pin(self.suspects.survived(attempt)).await;
         }
     }
 
@@ -222,8 +202,11 @@ impl CrashWatch {
         receipts.is_ok_and(|receipts| receipts.iter().any(is_own))
     }
 
-    /// Only a claimed call has `start_by`. Its claim proves that no other instance makes the attempt.
-    async fn watch(
+    /// Records an attempt, and waits until it may run. Returns `None` if it can't run now, because another instance may be
+    /// making it, or because other suspects come first. The caller then frees its ticket, and asks again later.
+    ///
+    /// Only a claimed call has `start_by`. Its claim proves that no other instance is making the attempt.
+    pub(crate) async fn begin_watched(
         &self,
         attempt: AttemptId,
         start_by: Option<Instant>,
@@ -242,16 +225,13 @@ impl CrashWatch {
         let EarlierRow::Left(stored) = earlier else {
             return Ok(None);
         };
-        let turn = self.suspects.wait_for_turn(stored);
-        let turn = match start_by {
-            Some(time) => timeout_at(time, turn).await.ok(),
-            None if is_listed(context, &attempt.0, attempt.1).await => None,
-            None => Some(turn.await),
-        };
-        let Some(turn) = turn else {
+        if start_by.is_none() && is_listed(context, &attempt.0, &[attempt.1]).await {
+            return Ok(None);
+        }
+        let start_by = start_by.unwrap_or_else(|| Instant::now() + DEFERRAL);
+        let Some(suspect) = self.suspects.begin(&attempt, stored, start_by).await? else {
             return Ok(None);
         };
-        let suspect = self.suspects.begin(turn, &attempt, stored).await?;
         lock(&self.own_rows).insert(attempt.clone());
         let problems = self.report(&attempt, suspect.runs);
         Ok(Some(RunGuard {
@@ -265,25 +245,19 @@ impl CrashWatch {
     /// health.
     fn report(&self, (consumer, message_id): &AttemptId, runs: i32) -> Problems {
         let consumer = self.context.handlers.names.shown(consumer);
-        let (name, problems) = (
-            consumer.trim_start_matches('@'),
+        let (problems, name) = (
             Problems::new(&self.context.health),
+            consumer.trim_start_matches('@'),
         );
-        match MAX_RUNS.saturating_sub(runs) + 1 {
-            MAX_RUNS => warn!(
-                consumer,
-                %message_id,
-                "an earlier attempt of this message has not ended, because its process has stopped or lost the \
-                 database; the next one starts alone"
-            ),
-            ..=0 => {}
-            left => {
-                let reason = format!(
-                    "message {message_id} of {name} was running when its process crashed or was killed, and becomes a \
-                     dead letter after {left} more; give a deployment a grace period above `shutdown_deadline`"
-                );
-                problems.set(&format!("suspect#{message_id} of {name}"), Some(reason));
-            }
+        if runs == 1 {
+            let cause = "its process has stopped or lost the database";
+            warn!(consumer, %message_id, "an earlier attempt has not ended, because {cause}; the next one starts alone");
+        } else if let left @ 1.. = MAX_RUNS - runs + 1 {
+            let reason = format!(
+                "message {message_id} of {name} was running when its process crashed or was killed, and becomes a \
+                 dead letter after {left} more; give a deployment a grace period above `shutdown_deadline`"
+            );
+            problems.set(&format!("suspect#{message_id} of {name}"), Some(reason));
         }
         problems
     }

@@ -20,8 +20,8 @@ use tokio::time::{sleep_until, timeout};
 use tracing::debug;
 
 pub(crate) use self::circuits::{Call, Candidate, Search};
-pub(crate) use self::crashes::RunGuard;
 use self::crashes::{CrashWatch, crashed};
+pub(crate) use self::crashes::{DEFERRAL, RunGuard};
 pub(crate) use self::decision::Work;
 use self::decision::{Decision, State, Wait, decide};
 pub(crate) use self::reports::Probe;

@@ -1,3 +1,8 @@
+//! Calls the user's handlers, and limits their time.
+//!
+//! Dropping a handler at its timeout is not enough. Its running statement would continue in the server, and keep the locks that
+//! the retry needs. So the server process is ended too.
+
 use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
@@ -30,7 +35,6 @@ const END_TIMEOUT: Duration = Duration::from_secs(10);
 /// Why the messages of a batch handler are handled one by one.
 const NEEDS_CAUSE: &str = "the handler has raised an event, which needs one message as its cause";
 
-/// Calls the user's handlers, and limits their time.
 pub(crate) struct HandlerCaller {
     context: Arc<Context>,
     pub(crate) loops: Loops,

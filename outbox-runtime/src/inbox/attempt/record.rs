@@ -1,3 +1,8 @@
+//! Records the result of an attempt in its span, the log, the metrics and the circuit.
+//!
+//! A handler that has returned `Ok` has not had its effect yet: its commit can fail, or its batch can be rolled back. So nothing
+//! is counted before the transaction has ended.
+
 use tokio::time::Instant;
 use tracing::{Level, Span, debug};
 
@@ -13,7 +18,7 @@ use crate::telemetry::metrics::HANDLE_DELAY;
 use crate::telemetry::spans;
 use crate::unit_of_work::Footprint;
 
-/// The attempt with one message. It records the result in its span, the log, the metrics and the circuit.
+/// The attempt with one message.
 pub(super) struct Attempt<'a> {
     pub(super) item: &'a Item<'a>,
     pub(super) span: Span,

@@ -1,5 +1,8 @@
-//! Inserts the inbox rows of messages. A row is the first write of an attempt, so a second attempt with the same key
-//! waits for the first one, and is a duplicate if that commits.
+//! Reserves the idempotency keys of messages, by inserting their inbox rows.
+//!
+//! Two instances can have the same message at the same time. If each only read the inbox first, both would find no key, and
+//! both would run the handler. So the insert is the first write of an attempt. A second attempt with the same key then waits
+//! for the first one's transaction, and is a duplicate if that commits.
 
 use std::borrow::Cow;
 use std::hash::{BuildHasher, RandomState};
@@ -246,13 +249,9 @@ fn may_have_waited(error: &Error) -> bool {
 
 /// Whether an instance has been running the handler of one of the messages for some seconds.
 async fn is_running(context: &Context, items: &[Item<'_>]) -> bool {
-    for item in items {
-        let (consumer, metadata) = (item.handler.registration.consumer, &item.message.metadata);
-        if is_listed(context, consumer, metadata.message_id).await {
-            return true;
-        }
-    }
-    false
+    let ids = Vec::from_iter(items.iter().map(|item| item.message.metadata.message_id));
+    let consumer = items.first().map(|item| item.handler.registration.consumer);
+    is_listed(context, consumer.unwrap_or_default(), &ids).await
 }
 
 /// Sets the results of the rows. Returns whether the next message can use the transaction, because it has only read,

@@ -135,6 +135,15 @@ impl Claims {
         }
     }
 
+    /// Lets a claim end soon without a request. If that can't be stored, it ends at its usual time.
+    pub(super) async fn postpone(&self, held: HeldClaim<'_>) {
+        let row = held.row.clone();
+        drop(held);
+        let delay = self.context.options.lease / 3;
+        self.store("postponing an external call", &[row], delay)
+            .await;
+    }
+
     /// Waits until the requests of cancelled tasks are dropped.
     pub(crate) async fn wait_until_dropped(&self) {
         self.held.close();

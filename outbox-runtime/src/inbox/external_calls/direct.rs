@@ -18,7 +18,7 @@ use tracing::debug;
 
 use super::request::{ClaimedCall, PendingCall};
 use super::steps::ExternalCalls;
-use super::way::{Facts, Reason, Slot, Way, choose};
+use super::way::{Facts, NOT_NEW, Slot, Way, choose};
 use crate::broker::audience::Audience;
 use crate::domain::{Message, Metadata};
 use crate::error::error_text;
@@ -31,8 +31,11 @@ use crate::service::fault_point;
 use crate::store::{DueLane, Error, MessageToPark, ParkResult, TakenMessage};
 use crate::telemetry::metrics::CALL_MESSAGES;
 
-/// A provider is slow if its last request took longer. It is also the interval in which waiting messages check that.
-const SLOW: Duration = Duration::from_millis(20);
+/// The interval in which a message checks whether it must be parked.
+const CHECK_INTERVAL: Duration = Duration::from_millis(20);
+/// A provider is slow if a request takes longer than this times the call's `concurrency`, which gives 20 ms by default.
+/// Parking a message is then much faster than waiting for a slot.
+const SLOW_FOR_EACH_SLOT: Duration = Duration::from_micros(1_250);
 
 const PARKING: &str = "parking the message of a running external call";
 
@@ -76,7 +79,7 @@ pub(super) struct DirectLimits {
     is_slow: BTreeMap<&'static str, AtomicBool>,
     /// Running requests leave half of the prefetch to other messages.
     room: Semaphore,
-    /// Maximum time for which a delivery waits for a slot, and then for its request.
+    /// How long a delivery waits for its request before it is parked. It also limits a wait for a slot that delays others.
     hold: Duration,
 }
 
@@ -102,7 +105,7 @@ impl ExternalCalls {
         let Way::Parked(reason) = choose(self.facts(handler, call, metadata)) else {
             return true;
         };
-        self.count(call, reason.label());
+        self.count(call, reason);
         false
     }
 
@@ -131,7 +134,7 @@ impl ExternalCalls {
         let (handler, call) = (delivered.handler, delivered.handler.registration.after?);
         let waiting = self.wait_for_slot(&delivered, call);
         let admitted = delivered.withdrawn.run_until_cancelled(waiting).await?;
-        let count_parked = |reason: Reason| self.count(call, reason.label());
+        let count_parked = |reason| self.count(call, reason);
         let (ticket, room) = admitted.map_err(count_parked).ok()?;
         let taken = TakenMessage::untried(0, delivered.message);
         // The key is computed by code of the user.
@@ -149,8 +152,8 @@ impl ExternalCalls {
             lane: taken.message.metadata.lane(),
             ..DueLane::default()
         };
-        let claimed = self.claim_new(&lane, &pending).await;
-        let claimed = claimed.ok_or(Reason::NotNew).map_err(count_parked).ok()?;
+        let claimed = self.new_calls.claim(&lane, &pending, &self.claims).await;
+        let claimed = claimed.ok_or(NOT_NEW).map_err(count_parked).ok()?;
         self.count(call, "direct");
         let delivery = HeldDelivery {
             has_follower: delivered.has_follower,
@@ -167,7 +170,7 @@ impl ExternalCalls {
         &self,
         delivered: &Delivered,
         call: &'static CallRegistration,
-    ) -> Result<(Ticket<'_>, SemaphorePermit<'_>), Reason> {
+    ) -> Result<(Ticket<'_>, SemaphorePermit<'_>), &'static str> {
         let (admission, limits, start) = (&self.attempts.admission, &self.limits, Instant::now());
         let (handler, consumer) = (delivered.handler, delivered.handler.registration.consumer);
         let behind = delivered.audience.as_deref().and_then(Audience::behind);
@@ -195,11 +198,21 @@ impl ExternalCalls {
             };
             let facts = self.facts(handler, call, &delivered.message.metadata);
             admitted = match choose(Facts { slot, ..facts }) {
-                Way::Direct => return admitted.flatten().zip(room).ok_or(Reason::NoRoom),
+                Way::Direct => return admitted.flatten().zip(room).ok_or(NOT_NEW),
                 Way::Parked(reason) => return Err(reason),
-                Way::Wait if delays_others => timeout(SLOW, admit.as_mut()).await.ok(),
+                Way::Wait if delays_others => timeout(CHECK_INTERVAL, admit.as_mut()).await.ok(),
                 Way::Wait => Some(admit.as_mut().await),
             };
+        }
+    }
+
+    /// Runs beside a request until that has `ended`, or has shown that the provider is slow.
+    pub(super) async fn measure(&self, call: &CallRegistration, ended: &CancellationToken) {
+        let slots = u32::try_from(call.concurrency).unwrap_or(u32::MAX);
+        let limit = SLOW_FOR_EACH_SLOT.saturating_mul(slots).max(CHECK_INTERVAL);
+        let has_elapsed = ended.run_until_cancelled(sleep(limit)).await.is_some();
+        if let Some(is_slow) = self.limits.is_slow.get(call.name) {
+            is_slow.store(has_elapsed, Ordering::Relaxed);
         }
     }
 
@@ -211,14 +224,10 @@ impl ExternalCalls {
         ended: &CancellationToken,
         delivery: &mut Option<HeldDelivery<'_>>,
     ) -> Option<i64> {
-        let (is_slow, start) = (self.limits.is_slow.get(pending.call.name)?, Instant::now());
-        if ended.run_until_cancelled(sleep(SLOW)).await.is_none() {
-            is_slow.store(false, Ordering::Relaxed);
-            return None;
-        }
-        is_slow.store(true, Ordering::Relaxed);
+        let start = Instant::now();
+        ended.run_until_cancelled(sleep(CHECK_INTERVAL)).await?;
         while !(delivery.as_ref()?.has_follower)() && start.elapsed() < self.limits.hold {
-            ended.run_until_cancelled(sleep(SLOW)).await?;
+            ended.run_until_cancelled(sleep(CHECK_INTERVAL)).await?;
         }
         for failures in 1.. {
             if let Some(id) = Box::pin(self.park_claimed(pending, claimed)).await {

@@ -9,8 +9,10 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
+use super::claims::Claims;
 use super::request::{CLAIMING, ClaimedCall, PendingCall, STORING};
 use crate::inbox::combined_step::CombinedStep;
+use crate::inbox::context::Context;
 use crate::inbox::keys::KeyedMessage;
 use crate::service::{Service, store_write};
 use crate::store::{CallRow, CallState, DueLane, Error, NewAnswer, NewCall, first_call_key};
@@ -22,15 +24,17 @@ pub(crate) const REMOVING: &str = "removing a lane of parked messages";
 
 pub(crate) struct NewCalls {
     service: Service,
+    group: String,
     claims: CombinedStep<NewCall, (i64, Instant)>,
     answers: CombinedStep<NewAnswer, bool>,
     removals: CombinedStep<DueLane, ()>,
 }
 
 impl NewCalls {
-    pub(super) fn new(service: &Service) -> Self {
+    pub(super) fn new(context: &Context) -> Self {
         Self {
-            service: service.clone(),
+            service: context.service.clone(),
+            group: context.handlers.group.clone(),
             claims: CombinedStep::new(),
             answers: CombinedStep::new(),
             removals: CombinedStep::new(),
@@ -40,17 +44,11 @@ impl NewCalls {
     /// Adds and claims the call of a message, and commits.
     pub(super) async fn claim(
         &self,
-        group: &str,
         lane: &DueLane,
         pending: &PendingCall<'_>,
-        lease: Duration,
+        claims: &Claims,
     ) -> Option<ClaimedCall> {
-        let PendingCall {
-            call,
-            handler,
-            taken,
-            ..
-        } = *pending;
+        let (call, handler, taken) = (pending.call, pending.handler, pending.taken);
         let (service, message_id) = (&self.service, taken.message.metadata.message_id.as_uuid());
         let row = CallRow {
             id: 0,
@@ -58,11 +56,11 @@ impl NewCalls {
             consumer: handler.registration.consumer.to_owned(),
             idempotency_key: pending.idempotency_key.clone(),
             message_id,
-            key: first_call_key(group, call.name, message_id),
+            key: first_call_key(&self.group, call.name, message_id),
             state: CallState::Running,
             attempts: 1,
             age: Duration::ZERO,
-            lease,
+            lease: claims.lease(call),
             last_cause: None,
         };
         let new = NewCall {

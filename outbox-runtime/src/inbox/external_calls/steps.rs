@@ -14,9 +14,8 @@
 //! crash, as with other retries.
 
 use std::sync::Arc;
-use std::time::Duration;
 
-use futures_util::future::join;
+use futures_util::future::join3;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::Level;
@@ -39,9 +38,8 @@ use crate::service::WriteTransaction;
 use crate::store::{DueLane, Error, NewAnswer, TakenMessage};
 use crate::unit_of_work::retry;
 
-/// A suspect waits this long with its claim and its slot. Afterwards, another instance gets the chance to run it.
-const MAX_WAIT_FOR_SUSPECTS: Duration = Duration::from_secs(60);
-
+const AFTER_SUSPECTS: &str =
+    "it was running when a process ended, and waits for other messages that were running too";
 const WITHOUT_CALL: &str = "another release has started an external call for this message, but the handler of this \
                             release has no `after`; deploy a release with the call, or discard the message";
 
@@ -72,7 +70,7 @@ impl ExternalCalls {
         Self {
             context: Arc::clone(&attempts.context),
             attempts: Arc::clone(attempts),
-            new_calls: NewCalls::new(&attempts.context.service),
+            new_calls: NewCalls::new(&attempts.context),
             claims: Arc::clone(claims),
             rates: RateLimits::new(&attempts.context),
             limits: DirectLimits::new(&attempts.context),
@@ -138,7 +136,7 @@ impl ExternalCalls {
         let is_first = taken.call_id.is_none() && taken.attempts == 0;
         let mut claimed = None;
         if is_first && call.spacing.is_none() && context.service.database.has_atomic_operations {
-            claimed = self.claim_new(lane, &pending).await;
+            claimed = self.new_calls.claim(lane, &pending, &self.claims).await;
         }
         if claimed.is_none() {
             // With a stricter isolation level, two instances can conflict.
@@ -149,19 +147,6 @@ impl ExternalCalls {
             Some(claimed) => self.send(lane, pending, claimed, ticket, None).await,
             None => Sent::Failed,
         })
-    }
-
-    /// Tries the statement that the claims of first requests share.
-    pub(super) async fn claim_new(
-        &self,
-        lane: &DueLane,
-        pending: &PendingCall<'_>,
-    ) -> Option<ClaimedCall> {
-        let (group, lease) = (
-            &self.context.handlers.group,
-            self.claims.lease(pending.call),
-        );
-        self.new_calls.claim(group, lane, pending, lease).await
     }
 
     /// Makes the request of a claimed call. Its ticket lasts until the result is stored, so a crash leaves at most the
@@ -176,14 +161,20 @@ impl ExternalCalls {
     ) -> Sent {
         let context = &self.context;
         let mut held = self.claims.hold(pending.call, &claimed);
-        let Some(guard) = self.begin_request(&pending, &claimed).await.transpose() else {
-            // Another suspect is running. This is no failed attempt: the call is repeated when its claim has ended.
-            return Sent::Failed;
+        let guard = match self.begin_request(&pending, &claimed).await {
+            // Other suspects come first. A failed attempt could be the job's last, so it is postponed instead. If its claim
+            // expires meanwhile, a job is safely repeated.
+            Ok(None) if pending.call.is_job() => {
+                Box::pin(self.claims.postpone(held)).await;
+                return Sent::Failed;
+            }
+            Ok(guard) => guard.ok_or_else(|| Failure::of_runtime(AFTER_SUSPECTS)),
+            Err(error) => Err(error.into()),
         };
         let ended = CancellationToken::new();
         let request = async {
             let _ended = ended.drop_guard_ref();
-            ticket.guard = Some(guard.map_err(|error| FailedRequest::not_sent(error.into()))?);
+            ticket.guard = Some(guard.map_err(FailedRequest::not_sent)?);
             // The guard must last until the dead letter is stored.
             if ticket.is_crashing() {
                 return Err(FailedRequest::not_sent(ticket.crashed()));
@@ -191,13 +182,19 @@ impl ExternalCalls {
             let result = pending.request(context, &ticket, &claimed, &held).await;
             // The guard ends before the result is stored, because another instance can retry the call from then on. Only a
             // dead letter keeps it, because building its failure event can crash too.
-            if !Box::pin(self.is_dead(lane, &pending, result.as_ref().err())).await {
+            let is_dead = async |failed: &FailedRequest| {
+                let parking = &self.attempts.parking;
+                let retry = parking.failed_retry(lane, pending.taken, &failed.failure);
+                Box::pin(retry).await.failure.retry_after.is_none()
+            };
+            if !matches!(&result, Err(failed) if is_dead(failed).await) {
                 ticket.end_guard().await;
             }
             result
         };
-        let (result, parked_id) = join(
+        let (result, (), parked_id) = join3(
             request,
+            self.measure(pending.call, &ended),
             self.watch(&pending, &claimed, &ended, &mut delivery),
         )
         .await;
@@ -238,22 +235,6 @@ impl ExternalCalls {
             });
         }
         sent
-    }
-
-    async fn is_dead(
-        &self,
-        lane: &DueLane,
-        pending: &PendingCall<'_>,
-        failed: Option<&FailedRequest>,
-    ) -> bool {
-        let Some(FailedRequest { failure, .. }) = failed else {
-            return false;
-        };
-        let retry = self
-            .attempts
-            .parking
-            .failed_retry(lane, pending.taken, failure);
-        retry.await.failure.retry_after.is_none()
     }
 
     /// Only this task knows the result, so it tries until the shutdown deadline.
@@ -334,7 +315,7 @@ impl ExternalCalls {
         }
     }
 
-    /// Waits until a request may run. Returns `None` if it is suspected of a crash, and must wait for too long.
+    /// Waits until a request may run. Returns `None` if it is suspected of a crash, and other suspects come first.
     async fn begin_request(
         &self,
         pending: &PendingCall<'_>,
@@ -350,7 +331,7 @@ impl ExternalCalls {
             _ => format!("@call {}", call.name),
         };
         let attempt = (function, pending.taken.message.metadata.message_id);
-        let start_by = claimed.claimed_at + call.timeout.min(MAX_WAIT_FOR_SUSPECTS * 2) / 2;
-        crashes.begin_claimed(attempt, start_by).await
+        let start_by = claimed.claimed_at + call.timeout / 2;
+        Box::pin(crashes.begin_watched(attempt, Some(start_by))).await
     }
 }

@@ -11,7 +11,7 @@
 /// What [`choose`] needs to know.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Facts {
-    /// Whether the database can claim a call in one statement. Only PostgreSQL can.
+    /// Whether the database can claim a call in one statement. Only PostgreSQL can. The test kit parks each call too.
     pub(super) can_claim_directly: bool,
     pub(super) has_rate_limit: bool,
     /// Whether one of the checks of `prechecks/` applies, as to a republished event.
@@ -28,10 +28,10 @@ pub(super) enum Slot {
     Unasked,
     /// All slots are in use.
     Busy {
-        /// Whether the provider's last request took over 20 ms, or the message has already waited for a second.
+        /// Whether the provider is slow (its last request took over 20 ms, with the default `concurrency`), or
+        /// the message has already waited for a second.
         takes_long: bool,
-        /// Whether events for other handlers can be stuck behind it. That is so unless its consumer has a reader of its
-        /// own, and no other handler.
+        /// Whether its wait can delay other handlers. `false` only if its consumer has its own reader and handles one event type.
         delays_others: bool,
     },
     /// It has its answer from `admission/`.
@@ -48,65 +48,34 @@ pub(super) enum Way {
     Direct,
     /// It waits for a slot in memory, and then asks again.
     Wait,
-    Parked(Reason),
+    /// With its label in the metric, which names the reason.
+    Parked(&'static str),
 }
 
-/// Why a message is parked before its call.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Reason {
-    /// It is SQLite or MySQL, or the test kit runs the consumers.
-    Database,
-    /// The queue of a rate limit is in the database, because all instances share it.
-    RateLimit,
-    /// The check needs a transaction.
-    Precheck,
-    /// If its request crashed the process, an unparked message would come back with all others of the prefetch.
-    AfterCrash,
-    /// It would wait too long for a slot.
-    NoSlot,
-    /// No request starts while its handler could not run.
-    ConsumerStopped,
-    /// The other half of the prefetch is for other messages.
-    NoRoom,
-    /// The direct claim has refused it: it is a duplicate, its call exists, or its aggregate has a parked message.
-    NotNew,
-}
+/// The label of a message that was to be direct, but whose claim was refused: it is a duplicate, its call exists, or its
+/// aggregate has a parked message.
+pub(super) const NOT_NEW: &str = "parked_not_new";
 
 /// The first rule that matches applies.
 pub(super) const fn choose(facts: Facts) -> Way {
-    let reason = match facts.slot {
-        _ if !facts.can_claim_directly => Reason::Database,
-        _ if facts.has_rate_limit => Reason::RateLimit,
-        _ if facts.needs_precheck => Reason::Precheck,
-        _ if facts.is_watching => Reason::AfterCrash,
+    Way::Parked(match facts.slot {
+        _ if !facts.can_claim_directly => "parked_database",
+        // The queue of a rate limit is in the database, because all instances share it.
+        _ if facts.has_rate_limit => "parked_rate_limit",
+        // The check needs a transaction.
+        _ if facts.needs_precheck => "parked_precheck",
+        // The instance watches attempts for a while after a crash, and takes only the way that always works.
+        _ if facts.is_watching => "parked_after_crash",
         Slot::Busy {
-            takes_long: true,
-            delays_others: true,
-        } => Reason::NoSlot,
+            takes_long,
+            delays_others,
+        } if takes_long && delays_others => "parked_no_slot",
         Slot::Unasked | Slot::Busy { .. } => return Way::Wait,
-        Slot::Admitted { may_run: false, .. } => Reason::ConsumerStopped,
-        Slot::Admitted {
-            has_room: false, ..
-        } => Reason::NoRoom,
-        Slot::Admitted { .. } => return Way::Direct,
-    };
-    Way::Parked(reason)
-}
-
-impl Reason {
-    /// The value of the label `way`.
-    pub(super) const fn label(self) -> &'static str {
-        match self {
-            Self::Database => "parked_database",
-            Self::RateLimit => "parked_rate_limit",
-            Self::Precheck => "parked_precheck",
-            Self::AfterCrash => "parked_after_crash",
-            Self::NoSlot => "parked_no_slot",
-            Self::ConsumerStopped => "parked_consumer_stopped",
-            Self::NoRoom => "parked_no_room",
-            Self::NotNew => "parked_not_new",
-        }
-    }
+        // No request starts while its handler could not run.
+        Slot::Admitted { may_run: false, .. } => "parked_consumer_stopped",
+        Slot::Admitted { has_room, .. } if has_room => return Way::Direct,
+        Slot::Admitted { .. } => "parked_no_room",
+    })
 }
 
 #[cfg(test)]
@@ -131,7 +100,7 @@ mod tests {
             choose(Facts { slot, ..USUAL })
         };
         assert_eq!([way(false, true), way(true, false)], [Way::Wait; 2]);
-        assert_eq!(way(true, true), Way::Parked(Reason::NoSlot));
+        assert_eq!(way(true, true), Way::Parked("parked_no_slot"));
     }
 
     #[test]
@@ -147,12 +116,12 @@ mod tests {
             facts
         };
         for (facts, reason) in [
-            (with(|it| it.can_claim_directly = false), Reason::Database),
-            (with(|it| it.has_rate_limit = true), Reason::RateLimit),
-            (with(|it| it.needs_precheck = true), Reason::Precheck),
-            (with(|it| it.is_watching = true), Reason::AfterCrash),
-            (admitted(false, true), Reason::ConsumerStopped),
-            (admitted(true, false), Reason::NoRoom),
+            (with(|it| it.can_claim_directly = false), "parked_database"),
+            (with(|it| it.has_rate_limit = true), "parked_rate_limit"),
+            (with(|it| it.needs_precheck = true), "parked_precheck"),
+            (with(|it| it.is_watching = true), "parked_after_crash"),
+            (admitted(false, true), "parked_consumer_stopped"),
+            (admitted(true, false), "parked_no_room"),
         ] {
             assert_eq!(choose(facts), Way::Parked(reason));
         }

@@ -1,3 +1,8 @@
+//! The consumers of all programs of the service, as this instance knows them.
+//!
+//! During a deployment, this program can receive a message whose handler only the next release has. If it knew only its own
+//! handlers, it would acknowledge that message, and the handler would never get it.
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use tokio_util::sync::CancellationToken;
@@ -6,7 +11,6 @@ use crate::broker::audience::Histories;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::store::{ConsumerList, ConsumerNames, HandlerKey};
 
-/// The consumers of all programs of the service, as this instance knows them.
 #[derive(Debug)]
 pub(crate) struct KnownConsumers {
     /// Their names by event type.

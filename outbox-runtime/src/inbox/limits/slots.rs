@@ -1,3 +1,8 @@
+//! Prevents a consumer whose handlers hang from stopping the others.
+//!
+//! All consumers share `concurrency` permits, because each running handler needs a connection. With only that limit, one
+//! consumer whose provider hangs would soon hold all permits. So each consumer also has *slots*, which are fewer than the permits.
+
 use std::collections::BTreeMap;
 use std::pin::pin;
 use std::sync::Arc;
@@ -12,10 +17,9 @@ use super::connections::Connections;
 /// The number of connections that extra permits leave in the pool, for the relay and the leases.
 const FREE_CONNECTIONS: usize = 2;
 
-/// Prevents a consumer whose handlers hang from stopping the others.
+/// The slots of all consumers and calls.
 ///
-/// A consumer has fewer slots than there are permits, so that some are left for others. If all its slots are in use and
-/// the handlers are slow or hang, it is *stalled* until one ends.
+/// If all slots of a consumer are in use and its handlers are slow or hang, it is *stalled* until one ends.
 ///
 /// A handler is *slow* after it has run for a second. If slow handlers hold all permits, their consumers are stalled, and
 /// there is an extra permit. A consumer that hangs with that permit is stalled too, and causes another one.

@@ -7,7 +7,6 @@
 mod order;
 
 use std::collections::VecDeque;
-use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -19,7 +18,7 @@ use super::recipients::Recipient;
 use crate::domain::Message;
 use crate::error::error_text;
 use crate::health::Problems;
-use crate::inbox::admission::{Ticket, Work};
+use crate::inbox::admission::{DEFERRAL, Ticket, Work};
 use crate::inbox::attempt::Attempts;
 use crate::inbox::external_calls::{Delivered, Direct, ExternalCalls};
 use crate::inbox::failure::{Failure, FailureCause};
@@ -30,9 +29,6 @@ use crate::inbox::parking::{AfterFailure, EarlierAttempts};
 use crate::inbox::sharing::{Checked, Sharing};
 use crate::store::{Error, MessageToPark, ParkResult, own_lane};
 use crate::task::Runner;
-
-/// The interval in which a redelivered message checks whether its long handler has ended.
-const RUNNING_CHECK: Duration = Duration::from_millis(200);
 
 pub(super) struct Dispatch<'a> {
     pub(super) attempts: &'a Attempts,
@@ -53,6 +49,8 @@ pub(super) struct Pending {
     answer: Option<String>,
     /// Whether a shared commit has failed to park it.
     parks_alone: bool,
+    /// Whether it has found the row of an earlier attempt. It is then watched until it has run.
+    was_deferred: bool,
 }
 
 enum Outcome {
@@ -76,6 +74,7 @@ impl Pending {
             is_direct: false,
             answer: None,
             parks_alone: false,
+            was_deferred: false,
         };
         recipients.map(pending).collect()
     }
@@ -146,12 +145,13 @@ impl<'a> Dispatch<'a> {
             let long_runs = &context.service.long_runs;
             if long_runs.has_handler(consumer, metadata.message_id) && !withdrawn.is_cancelled() {
                 // A withdrawn delivery of this message is still running. Waiting for its key would take a connection.
-                next.not_before = Some(Instant::now() + RUNNING_CHECK);
+                next.not_before = Some(Instant::now() + DEFERRAL);
                 pending.push_back(next);
                 continue;
             }
             let mut checked = None;
-            if let (&Recipient::Own(handler), Work::Ordinary) = (&next.recipient, work)
+            if let (&Recipient::Own(handler), Work::Ordinary, false) =
+                (&next.recipient, work, next.was_deferred)
                 && let Some(sharing) = self.sharing(|| Some(handler), next.earlier)
             {
                 permit = None;
@@ -261,9 +261,18 @@ impl<'a> Dispatch<'a> {
         let (consumer, id) = (handler.registration.consumer, message.metadata.message_id);
         // A message near the delivery limit needs a guard too, because computing its key can crash.
         if ticket.may_run() || self.received.is_near_delivery_limit {
-            let begin = pin!(attempts.admission.crashes.begin_delivered(consumer, id));
-            match attempts.admission.note_if_slow(consumer, begin).await {
-                Ok(guard) => ticket.guard = Some(guard),
+            let crashes = &attempts.admission.crashes;
+            let begin = crashes.begin_delivered(consumer, id, pending.was_deferred);
+            match begin.await {
+                Ok(Some(guard)) => ticket.guard = Some(guard),
+                Ok(None) if self.received.is_near_delivery_limit => {
+                    let without_key = MessageToPark::untried(consumer, None, message);
+                    return self.park(without_key, None, *earlier).await;
+                }
+                Ok(None) => {
+                    pending.was_deferred = true;
+                    return Outcome::RepeatAfter(DEFERRAL);
+                }
                 Err(error) => return Outcome::NotParked(error_text::of_error(&error)),
             }
         }

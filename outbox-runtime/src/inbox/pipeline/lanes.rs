@@ -14,7 +14,7 @@ use tokio_util::task::task_tracker::TaskTrackerToken;
 
 use crate::broker::audience::Audience;
 use crate::broker::{Acknowledge, BrokerError, Delivery};
-use crate::domain::{Message, MessageId, Metadata};
+use crate::domain::{Message, MessageId};
 use crate::inbox::attempt::Item;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
@@ -26,40 +26,10 @@ use crate::policy::backlog::EventCounts;
 /// others would wait in a common one.
 type Key = ((String, String), Option<Arc<BTreeSet<String>>>);
 
-fn key(metadata: &Metadata, audience: Option<&Audience>) -> Key {
-    let behind = audience.and_then(Audience::behind);
-    (metadata.ordering_key(), behind.cloned())
-}
-
 /// Identifies a message in a lane. A republished event has the id of the original but other consumers, so it also
 /// has its run. For the same reason, it has its audience.
-struct Identity(
-    MessageId,
-    Option<String>,
-    Option<Arc<Audience>>,
-    CancellationToken,
-);
-
-fn identity(
-    metadata: &Metadata,
-    audience: Option<&Arc<Audience>>,
-    withdrawn: &CancellationToken,
-) -> Identity {
-    let run = metadata.republish_run().map(str::to_owned);
-    Identity(
-        metadata.message_id,
-        run,
-        audience.cloned(),
-        withdrawn.clone(),
-    )
-}
-
-impl Identity {
-    /// Whether its message stands for a new delivery. A withdrawn one does not, because it is skipped.
-    fn covers(&self, new: &Self) -> bool {
-        (self.0, &self.1, &self.2) == (new.0, &new.1, &new.2) && !self.3.is_cancelled()
-    }
-}
+#[derive(PartialEq, Eq)]
+struct Identity(MessageId, Option<String>, Option<Arc<Audience>>);
 
 /// The open lanes. If a message is redelivered while it is in its lane, all its deliveries are acknowledged together.
 ///
@@ -74,6 +44,8 @@ pub(super) struct Lanes {
 
 struct Lane {
     current: Identity,
+    /// Withdraws the current message.
+    withdrawn: CancellationToken,
     arrival: Option<Arrival>,
     /// Redeliveries of the current message.
     redelivered: Vec<PendingAck>,
@@ -110,12 +82,15 @@ pub(super) struct ReceivedMessage {
 }
 
 impl ReceivedMessage {
+    fn key(&self) -> Key {
+        let behind = self.audience.as_deref().and_then(Audience::behind);
+        (self.message.metadata.ordering_key(), behind.cloned())
+    }
+
     fn identity(&self) -> Identity {
-        identity(
-            &self.message.metadata,
-            self.audience.as_ref(),
-            &self.withdrawn,
-        )
+        let metadata = &self.message.metadata;
+        let run = metadata.republish_run().map(str::to_owned);
+        Identity(metadata.message_id, run, self.audience.clone())
     }
 
     /// Whether the next subscription delivers it again, and all later messages of its lane too.
@@ -211,40 +186,34 @@ impl Lanes {
         in_progress: TaskTrackerToken,
         withdrawn: &CancellationToken,
     ) -> Received {
-        let message = delivery.message;
         let (slot, size) = slot;
-        let is_near_delivery_limit = delivery.answer.is_near_delivery_limit();
-        let audience = delivery.answer.__audience().cloned();
-        let pending = PendingAck {
-            acknowledge: Mutex::new(delivery.answer),
-            _size: size,
-            _in_progress: in_progress,
-        };
-        let key = key(&message.metadata, audience.as_deref());
-        let id = identity(&message.metadata, audience.as_ref(), withdrawn);
-        let mut open = lock(&self.open);
-        let lane = open.get_mut(&key);
-        if let Some(deliveries) = lane.and_then(|lane| lane.redeliver(&id, is_near_delivery_limit))
-        {
-            deliveries.push(pending);
-            return Received::Redelivered(message);
-        }
-        let received = ReceivedMessage {
-            message,
+        let mut received = ReceivedMessage {
+            message: delivery.message,
             published_at: delivery.published_at,
             decode_error: delivery.decode_error,
-            is_near_delivery_limit,
-            audience,
+            is_near_delivery_limit: delivery.answer.is_near_delivery_limit(),
+            audience: delivery.answer.__audience().cloned(),
             withdrawn: withdrawn.clone(),
             finished_handlers: 0,
-            deliveries: vec![pending],
+            deliveries: vec![PendingAck {
+                acknowledge: Mutex::new(delivery.answer),
+                _size: size,
+                _in_progress: in_progress,
+            }],
         };
+        let (key, id) = (received.key(), received.identity());
+        let mut open = lock(&self.open);
         if let Some(lane) = open.get_mut(&key) {
-            lane.waiting.push_back(received);
-            return Received::Waiting;
+            let Some(deliveries) = lane.redeliver(&id, received.is_near_delivery_limit) else {
+                lane.waiting.push_back(received);
+                return Received::Waiting;
+            };
+            deliveries.append(&mut received.deliveries);
+            return Received::Redelivered(received.message);
         }
         let lane = Lane {
             current: id,
+            withdrawn: withdrawn.clone(),
             arrival: received.arrival(),
             redelivered: Vec::new(),
             waiting: VecDeque::new(),
@@ -299,10 +268,7 @@ impl Lanes {
         self: &Arc<Self>,
         received: &ReceivedMessage,
     ) -> impl Fn() -> bool + use<> {
-        let (lanes, key) = (
-            Arc::clone(self),
-            key(&received.message.metadata, received.audience.as_deref()),
-        );
+        let (lanes, key) = (Arc::clone(self), received.key());
         move || {
             lock(&lanes.open)
                 .get(&key)
@@ -321,7 +287,10 @@ impl Lanes {
         let redelivered = std::mem::take(&mut lane.redelivered);
         let next = lane.waiting.pop_front();
         match &next {
-            Some(next) => (lane.current, lane.arrival) = (next.identity(), next.arrival()),
+            Some(next) => {
+                (lane.current, lane.arrival) = (next.identity(), next.arrival());
+                lane.withdrawn.clone_from(&next.withdrawn);
+            }
             None => drop(open.remove(key)),
         }
         (redelivered, next)
@@ -329,13 +298,14 @@ impl Lanes {
 }
 
 impl Lane {
-    /// Records a redelivery if the message is in this lane, and returns its deliveries.
+    /// Records a redelivery if the message is in this lane, and returns its deliveries. A withdrawn message does not
+    /// count, because it is skipped.
     fn redeliver(&mut self, id: &Identity, is_near_limit: bool) -> Option<&mut Vec<PendingAck>> {
-        if self.current.covers(id) {
+        if self.current == *id && !self.withdrawn.is_cancelled() {
             return Some(&mut self.redelivered);
         }
         let mut waiting = self.waiting.iter_mut();
-        let waiting = waiting.find(|waiting| waiting.identity().covers(id))?;
+        let waiting = waiting.find(|one| one.identity() == *id && !one.is_withdrawn())?;
         waiting.is_near_delivery_limit |= is_near_limit;
         Some(&mut waiting.deliveries)
     }

@@ -12,7 +12,7 @@ use tokio::time::sleep;
 use tracing::debug;
 
 use crate::domain::Metadata;
-use crate::inbox::admission::{Probe, Ticket, Work};
+use crate::inbox::admission::{DEFERRAL, Probe, Ticket, Work};
 use crate::inbox::attempt::{Attempts, Item};
 use crate::inbox::context::Context;
 use crate::inbox::external_calls::{ExternalCalls, PendingCall, REMOVING, Sent};
@@ -70,7 +70,7 @@ impl LaneRetries {
         rejoins: bool,
     ) -> Result<(), Error> {
         let (service, admission) = (&self.context.service, &self.attempts.admission);
-        let (mut conflicts, mut is_successor) = (0, false);
+        let (mut conflicts, mut is_successor, mut was_deferred) = (0, false, false);
         // Most lanes of a burst have one message.
         let mut is_last = lane.is_untried && lane_after(&lane.lane).is_none();
         loop {
@@ -79,9 +79,14 @@ impl LaneRetries {
             let Some(mut ticket) = ticket.filter(Ticket::may_run) else {
                 return Ok(());
             };
-            let take = Box::pin(self.take_guarded(&lane, &mut ticket));
-            let take = admission.note_if_slow(&lane.consumer, take);
-            let (transaction, taken) = service.unless_lost(RETRYING, take).await?;
+            let take = self.take_guarded(&lane, &mut ticket, was_deferred);
+            let taken = service.unless_lost(RETRYING, take).await?;
+            was_deferred = taken.is_none();
+            let Some((transaction, taken)) = taken else {
+                drop(ticket);
+                sleep(DEFERRAL).await;
+                continue;
+            };
             let step = Box::pin(async {
                 if let TakeResult::Message(taken) = &taken {
                     return self
@@ -227,14 +232,16 @@ impl LaneRetries {
         Ok(Next::Stop)
     }
 
-    /// Takes the first message out of a lane, and gives the ticket its guard.
+    /// Takes the first message out of a lane, and gives the ticket its guard. Returns `None` if the message must wait
+    /// because of an earlier attempt that has not ended. The next call must then have `is_watched`.
     async fn take_guarded(
         &self,
         lane: &DueLane,
         ticket: &mut Ticket<'_>,
-    ) -> Result<(WriteTransaction, TakeResult), Error> {
+        mut is_watched: bool,
+    ) -> Result<Option<(WriteTransaction, TakeResult)>, Error> {
         let crashes = &self.attempts.admission.crashes;
-        let (mut guard, mut is_watched) = (crashes.begin_unwatched().await, false);
+        let mut guard = crashes.begin_unwatched().await;
         loop {
             let mut transaction = self.context.connections.begin_checked().await?;
             let taken = self.take(&mut transaction, lane).await?;
@@ -245,15 +252,18 @@ impl LaneRetries {
                 }
                 _ => None,
             };
-            if attempt == guard.watched || self.context.stop.is_cancelled() {
+            if attempt == guard.watched {
                 ticket.guard = Some(guard);
-                return Ok((transaction, taken));
+                return Ok(Some((transaction, taken)));
             }
             // The row must be committed before the transaction of the attempt begins.
             transaction.rollback().await?;
             crashes.end(guard).await;
             guard = match attempt {
-                Some(attempt) => crashes.begin_watched(attempt).await?,
+                Some(attempt) => match Box::pin(crashes.begin_watched(attempt, None)).await? {
+                    Some(guard) => guard,
+                    None => return Ok(None),
+                },
                 None => crashes.begin_unwatched().await,
             };
         }

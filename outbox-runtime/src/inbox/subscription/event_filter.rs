@@ -1,3 +1,8 @@
+//! Tells all readers of an instance which event types to subscribe to.
+//!
+//! A release can add an event type. A subscription that still has the former types would miss its events, so the instance must
+//! know when the last such subscription has ended.
+
 use std::collections::BTreeSet;
 use std::future::pending;
 

@@ -121,8 +121,7 @@ impl Opener {
             histories,
             consumers,
             separate_after: options.timers.separate_after,
-            prefetch: options.prefetch,
-            prefetch_bytes: options.prefetch_bytes,
+            prefetch: (options.prefetch, options.prefetch_bytes),
             withdrawn,
         };
         broker.open(subscription, Some(inbox)).await

@@ -3,7 +3,7 @@
 //! # Withdrawn messages
 //!
 //! A reader prefetches hundreds of messages, and slow handlers need minutes for them. Sometimes these messages must not
-//! run as they were delivered: a release has added a handler, the broker has regrouped the consumers, or another instance
+//! run as they were delivered: a release has changed the handlers, the lease has expired, the broker has regrouped the consumers, or another instance
 //! takes the partition. Waiting for them would stop the partition. So the reader *withdraws* them, with one token for each
 //! subscription. A withdrawn message stops waiting and is not acknowledged, so the next subscription delivers it again. If its
 //! handler is already running, that finishes, and the redelivery is a duplicate.
@@ -127,10 +127,7 @@ pub(crate) struct OpenSubscription {
 /// Why a subscription is no longer read.
 enum Ended {
     Stopped,
-    EventTypesChanged,
-    /// Nothing waits for the acknowledgements of its messages.
-    Withdrawn,
-    /// The database broker continues at the stored positions.
+    /// The next subscription follows at once: its messages are withdrawn, or `DatabaseBroker` has ended it.
     Renewed,
     Failed(String),
 }
@@ -153,7 +150,6 @@ impl SubscriptionReader<'_> {
         while let Some((wanted, token)) = self.stop.run_until_cancelled(filter.next()).await {
             let read = self.read(wanted, &mut filter, &part, &mut failures, &mut former);
             let (ended, deliveries) = read.await;
-            let has_changed = matches!(ended, Ended::EventTypesChanged | Ended::Withdrawn);
             match ended {
                 Ended::Stopped => {
                     context.health.withdraw(&part);
@@ -163,13 +159,8 @@ impl SubscriptionReader<'_> {
                         filter,
                     });
                 }
-                Ended::EventTypesChanged => {
-                    // Without event types, the lease has expired, and the subscription must end now.
-                    if deliveries.is_some() && self.all.filter.is_set() {
-                        self.finish_in_progress().await;
-                    }
-                }
-                Ended::Withdrawn | Ended::Renewed => {}
+                Ended::Renewed => former.push(token),
+                // The subscription stays open during the backoff, so that its messages can still be acknowledged.
                 Ended::Failed(reason) => {
                     failures += 1;
                     self.lag.set_problem(true);
@@ -183,11 +174,6 @@ impl SubscriptionReader<'_> {
                         () = sleep(context.options.backoff.delay(failures).min(MAX_BACKOFF)) => {}
                     }
                 }
-            }
-            // Until now, messages in progress could be acknowledged.
-            drop(deliveries);
-            if has_changed {
-                former.push(token);
             }
         }
         context.health.withdraw(&part);
@@ -224,14 +210,6 @@ impl SubscriptionReader<'_> {
         token.clone()
     }
 
-    /// Lets the messages in progress be acknowledged, so that the next subscription does not receive them again.
-    async fn finish_in_progress(&self) {
-        self.in_progress.close();
-        let finished = timeout(ACK_TIMEOUT, self.in_progress.wait());
-        let _ = self.stop.run_until_cancelled(finished).await;
-        self.in_progress.reopen();
-    }
-
     /// Subscribes to the event types, clears `former`, and receives messages. Also returns the subscription, if it was
     /// opened.
     async fn read(
@@ -247,8 +225,11 @@ impl SubscriptionReader<'_> {
             tokio::select! {
                 biased;
                 () = self.stop.cancelled() => Ended::Stopped,
-                () = withdrawn.cancelled() => Ended::Withdrawn,
-                () = filter.changed() => Ended::EventTypesChanged,
+                () = withdrawn.cancelled() => Ended::Renewed,
+                () = filter.changed() => {
+                    withdrawn.cancel();
+                    Ended::Renewed
+                }
             }
         });
         let subscription = Subscription {

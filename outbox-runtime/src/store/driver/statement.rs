@@ -32,7 +32,7 @@ statements! {
     )]
     pub(in crate::store) struct Statements, include_statements;
     // inbox/sql/
-    attempt_count attempt_begin attempt_end consumers_change consumers_end consumers_read consumers_register
+    attempt_count attempt_acquit attempt_begin attempt_end consumers_change consumers_end consumers_read consumers_register
     consumers_rename delay_absent delay_current delay_expire delay_history delay_parked delay_store history_begin
     history_end inbox_done inbox_key_owner inbox_key_use inbox_outcomes inbox_overtaken inbox_release inbox_traces
     incident_see_all

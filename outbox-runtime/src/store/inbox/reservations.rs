@@ -47,6 +47,8 @@ pub enum AttemptStep {
     Begin(Duration),
     /// Stores how often the message has run as a suspect.
     Count(i32),
+    /// Lowers the counts of all long suspects, because this message has caused their crashes.
+    AcquitOthers,
     /// Deletes the row.
     End,
 }
@@ -159,15 +161,19 @@ impl Store {
         consumer: &str,
         message_id: Uuid,
     ) -> SqlResult<EarlierRow> {
-        let (statement, number) = match step {
-            AttemptStep::Begin(age) => (&self.sql.attempt_begin, Some(delay_millis(age))),
-            AttemptStep::Count(runs) => (&self.sql.attempt_count, Some(runs.into())),
-            AttemptStep::End => (&self.sql.attempt_end, None),
+        let sql = &self.sql;
+        let query = match step {
+            AttemptStep::Begin(age) => {
+                let query = sql.attempt_begin.query().bind(consumer);
+                query.bind(message_id).bind(delay_millis(age))
+            }
+            AttemptStep::Count(runs) => {
+                let query = sql.attempt_count.query().bind(consumer);
+                query.bind(message_id).bind(i64::from(runs))
+            }
+            AttemptStep::AcquitOthers => sql.attempt_acquit.query(),
+            AttemptStep::End => sql.attempt_end.query().bind(consumer).bind(message_id),
         };
-        let mut query = statement.query().bind(consumer).bind(message_id);
-        if let Some(number) = number {
-            query = query.bind(number);
-        }
         let row: Option<(i64, i64)> = query.optional(connection).await?;
         Ok(match (step, row) {
             (AttemptStep::Begin(_), None) => EarlierRow::Young,

@@ -98,6 +98,8 @@ pub struct LogRequest<'a> {
     pub first_is_free: bool,
     /// Rows of other shards are returned without their content.
     pub shards: ShardSet,
+    /// The database may leave out the rows of other event types. Only PostgreSQL does, and only in plain reads.
+    pub event_types: Option<&'a [String]>,
     /// Whether to return the snapshot of the read.
     pub with_snapshot: bool,
     /// Whether the database checks the sizes before it sends rows. This takes longer. Otherwise, rows that don't fit

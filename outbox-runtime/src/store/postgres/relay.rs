@@ -27,7 +27,7 @@ impl RelayStore for Postgres {
             connection.execute("DISCARD PLANS").await?;
         }
         if request.gaps.is_empty() && !request.measured && !request.with_snapshot {
-            return match request.shards == ShardSet::ALL {
+            return match request.shards == ShardSet::ALL && request.event_types.is_none() {
                 true => read_on(connection, store, request).await,
                 false => read_shards(connection, store, request).await,
             };
@@ -165,7 +165,7 @@ async fn read_on(
     Ok(collector.finish(checked, None))
 }
 
-/// Reads the events of some shards, and the ids that have no row.
+/// Reads the events of some shards or types, and the ids that have no row.
 async fn read_shards(
     connection: &mut PgConnection,
     store: &TypedStore<Postgres>,
@@ -176,7 +176,8 @@ async fn read_shards(
         .bind(request.up_to)
         .bind(as_i64(request.limit))
         .bind(request.shards.bits());
-    let mut rows = require(query, store, request.anchor).fetch(connection);
+    let query = require(query, store, request.anchor).bind(request.event_types);
+    let mut rows = query.fetch(connection);
     let mut collector = RowCollector::new(request);
     let mut checked = 0;
     let mut passed = None;

@@ -105,8 +105,8 @@ pub async fn play<DB: TestDatabase>(fixture: Fixture<DB>, mut shape: Shape) {
 
     service.start_worker().await;
     service.commit(&[(EXPORT, 1), (REPORT, 1)]).await;
-    let mut starts = service.wait_for_jobs([0, 0]).await;
-    let mut was_killed = false;
+    let mut starts = service.wait_for_jobs([0, 0], 0).await;
+    let mut kills = 0;
     for step in shape.steps {
         println!("{step:?}");
         match step {
@@ -119,22 +119,22 @@ pub async fn play<DB: TestDatabase>(fixture: Fixture<DB>, mut shape: Shape) {
             Step::AddWorker => service.start_worker().await,
             Step::Deploy => {
                 service.deploy(shape.others.contains(&ADDED)).await;
-                starts = service.wait_for_jobs(starts).await;
+                starts = service.wait_for_jobs(starts, kills).await;
             }
             Step::Kill => {
-                was_killed = true;
+                kills += 1;
                 service.kill().await;
-                starts = service.wait_for_jobs(starts).await;
+                starts = service.wait_for_jobs(starts, kills).await;
             }
         }
         service.check_that_orders_pass().await;
-        assert!(was_killed || service.fixture.suspects().await == 0);
+        assert!(kills > 0 || service.fixture.suspects().await == 0);
     }
 
     controls.import_millis.store(0, SeqCst);
     drop(gate);
     service.finish().await;
-    assert!(was_killed || service.fixture.suspects().await == 0);
+    assert!(kills > 0 || service.fixture.suspects().await == 0);
 }
 
 impl<DB: TestDatabase> Service<DB> {
@@ -148,6 +148,7 @@ impl<DB: TestDatabase> Service<DB> {
         timers.separate_after = Duration::from_millis(100);
         timers.stalled_after = Timers::default().stalled_after;
         let options = consumer_options()
+            .lease(Duration::from_secs(5))
             .timers(timers)
             .shutdown_deadline(Duration::from_millis(100));
         let consumers = self.consumers.clone();
@@ -186,13 +187,15 @@ impl<DB: TestDatabase> Service<DB> {
         self.start_worker().await;
     }
 
-    /// Waits until each long job has begun once more. Returns how often they have.
-    async fn wait_for_jobs(&self, before: [usize; 2]) -> [usize; 2] {
+    /// Waits until each long job has begun once more. Returns how often they have. After several kills, they run one at a
+    /// time, so one is enough.
+    async fn wait_for_jobs(&self, before: [usize; 2], kills: usize) -> [usize; 2] {
         let starts =
             || [&self.controls.exports, &self.controls.reports].map(|one| one.load(SeqCst));
-        for (index, job) in [EXPORT, REPORT].iter().enumerate() {
-            eventually!(!self.consumers.contains(job) || starts()[index] > before[index]);
-        }
+        let jobs = [EXPORT, REPORT].map(|job| self.consumers.contains(&job));
+        let jobs = jobs.into_iter().filter(|&has_job| has_job).count();
+        let wanted = if kills > 1 { jobs.min(1) } else { jobs };
+        eventually!((0..2).filter(|&job| starts()[job] > before[job]).count() >= wanted);
         starts()
     }
 

@@ -23,7 +23,10 @@ on_each_database!(
 mod handlers {
     use super::*;
 
-    on_database_servers!(a_handler_that_another_worker_still_runs_is_not_suspected);
+    on_database_servers!(
+        a_handler_that_another_worker_still_runs_is_not_suspected,
+        a_suspect_that_waits_for_a_long_one_keeps_no_permit,
+    );
 }
 
 const DEAD: &str = "SELECT consumer FROM outbox_parked WHERE state = 'dead'";
@@ -80,7 +83,7 @@ fn start<DB: TestDatabase>(
     let consumer = Consumer::new(outbox.clone(), DatabaseBroker::new(&outbox))
         .select_consumers(|name| ["suspect.task", "long.quick"].contains(&name))
         .with_states(states)
-        .with_options(with_claim(Duration::from_hours(1)));
+        .with_options(with_claim(Duration::from_hours(1)).lease(Duration::from_secs(1)));
     (RunningConsumer::start(consumer), outbox)
 }
 
@@ -130,7 +133,7 @@ async fn poisoned_messages_become_dead_letters_and_the_job_beside_them_does_not<
     let gate = tasks.gate.write().await;
     add(&fixture, 0, None).await;
     supervise(&fixture, &tasks, &mut worker, async || tasks.has_begun(0)).await;
-    for poisoned in 1..=2 {
+    for poisoned in 1..=4 {
         add(&fixture, poisoned, Some(Duration::ZERO)).await;
         let is_dead =
             async || fixture.texts(DEAD).await.len() == poisoned as usize && tasks.has_begun(0);
@@ -139,8 +142,8 @@ async fn poisoned_messages_become_dead_letters_and_the_job_beside_them_does_not<
         fixture.wait_for(HANDLED, poisoned.into()).await;
     }
     drop(gate);
-    fixture.wait_for(HANDLED, 3).await;
-    assert_eq!(fixture.texts(DEAD).await.len(), 2);
+    fixture.wait_for(HANDLED, 5).await;
+    assert_eq!(fixture.texts(DEAD).await.len(), 4);
 }
 
 async fn a_long_poisoned_job_becomes_a_dead_letter_and_the_job_beside_it_does_not<
@@ -200,4 +203,58 @@ async fn a_handler_that_another_worker_still_runs_is_not_suspected<DB: TestDatab
     drop(gate);
     fixture.wait_for(HANDLED, 64).await;
     assert_eq!((jobs.starts(), fixture.suspects().await), (4, 0));
+}
+
+#[domain_event(version = 1)]
+struct Archived {}
+
+#[idempotent_handler(consumer = "long.archive", key = "{message_id}", timeout = "1h")]
+async fn archive<DB: Backend>(_: Envelope<Archived>, _: &mut UnitOfWork<'_, DB>) -> Result<()> {
+    Ok(())
+}
+
+/// A call and a handler were long suspects at the last crash. The worker has only one permit.
+async fn a_suspect_that_waits_for_a_long_one_keeps_no_permit<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let suspect = |consumer: &str, event: &str| {
+        format!(
+            "INSERT INTO inbox_attempt (consumer, message_id, runs_alone, started_at) \
+             SELECT '{consumer}', message_id, -1, '2000-01-01' FROM outbox_message WHERE event_type = '{event}'"
+        )
+    };
+    let jobs = Jobs::new();
+    let gate = jobs.gate.write().await;
+    let consumers = &["long.repeat", "long.archive", "long.quick"];
+    let options = || {
+        let options = with_claim(Duration::from_hours(1));
+        options.lease(Duration::from_secs(1)).concurrency(1)
+    };
+    let first = worker(process(&fixture, 10), consumers, &jobs, options());
+    raise(&fixture.outbox, Wanted {}).await;
+    eventually!(jobs.starts() == 1);
+    first.stop().await.unwrap_err();
+    fixture
+        .run_sql(&suspect("@call long.repeat", "Wanted"))
+        .await;
+    let _second = worker(process(&fixture, 10), consumers, &jobs, options());
+    eventually!(jobs.starts() == 2);
+
+    let mut transaction = fixture.pool.begin().await.unwrap();
+    let raised = fixture
+        .outbox
+        .raise_in(&mut transaction, MessageContext::new(), Archived {});
+    raised.await.unwrap();
+    let row = DB::run(&mut transaction, suspect("long.archive", "Archived"));
+    row.await.unwrap();
+    transaction.commit().await.unwrap();
+    let found =
+        "SELECT count(*) FROM inbox_attempt WHERE consumer = 'long.archive' AND has_crashed";
+    fixture.wait_for(found, 1).await;
+    raise(&fixture.outbox, Quick {}).await;
+    fixture.wait_for(HANDLED, 1).await;
+    let handled = fixture.texts("SELECT consumer FROM inbox_message").await;
+    assert_eq!(handled, ["long.quick"]);
+    drop(gate);
+    fixture.wait_for(HANDLED, 3).await;
 }

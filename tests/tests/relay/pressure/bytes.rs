@@ -113,6 +113,7 @@ async fn read<DB: TestDatabase>(
             measured,
             max_row_bytes: usize::MAX,
             anchor: None,
+            event_types: None,
         };
         let read = <DB as RelayStore>::read_log(&mut connection, &store, &request)
             .await

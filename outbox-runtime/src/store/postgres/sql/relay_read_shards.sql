@@ -1,6 +1,7 @@
--- $1 only ids above, $2 only ids up to, $3 maximum number of rows to check, $4 shards as bits, $5 to $8 the anchor.
--- Like relay_read_on.sql, for some shards. One additional row without a message contains the number of checked rows, the
--- last id with its message id, and the ranges of ids without a row. It is one statement with one snapshot.
+-- $1 only ids above, $2 only ids up to, $3 maximum number of rows to check, $4 shards as bits, $5 to $8 the anchor, $9
+-- event types or NULL. Like relay_read_on.sql, for some shards and types. One additional row without a message contains
+-- the number of checked rows, the last id with its message id, and the ranges of ids without a row. It is one statement
+-- with one snapshot.
 WITH look AS MATERIALIZED (
     SELECT count(*) AS rows, max(page.id) AS last
     FROM (
@@ -69,5 +70,6 @@ UNION ALL
     WHERE message.id > $1
         AND message.id <= (SELECT look.last FROM look)
         AND (message.shard IS NULL OR ($4::bigint >> message.shard::integer) & 1 = 1)
+        AND ((SELECT $9::text[]) IS NULL OR message.event_type = ANY ((SELECT $9::text[])::text[]))
     ORDER BY message.id
 )

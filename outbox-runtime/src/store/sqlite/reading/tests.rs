@@ -44,6 +44,7 @@ fn request(bytes: usize) -> LogRequest<'static> {
         measured: false,
         max_row_bytes: usize::MAX,
         anchor: None,
+        event_types: None,
     }
 }
 

@@ -124,6 +124,7 @@ async fn the_start_names_the_attribute_or_the_database_that_prevents_sharing() {
         lines[1].contains("this database needs a statement for each change"),
         "{lines:?}"
     );
+    assert!(!lines[1].contains("grouped"), "{lines:?}");
 }
 
 #[tokio::test]

@@ -175,9 +175,9 @@ fn obstacle(
 ) -> Option<(String, bool)> {
     let (registration, tenants) = (handler.registration, handler.tenants);
     let fixed = match registration.after {
-        _ if !combines_writes => "this database needs a statement for each change; try `grouped`",
+        _ if !combines_writes => "this database needs a statement for each change",
         _ if context.options.has_test_broker => "the test kit has no backlog",
-        Some(call) if call.spacing.is_some() => "each message waits for its external call",
+        Some(call) if call.spacing.is_some() => "each message waits for its call's `rate_limit`",
         _ if registration.is_empty() => "its key is stored with the answer to its external call",
         _ if registration.saga_key().is_some() => "each step locks its saga",
         _ if handler.combines_statements() => "`grouped` and slices have batches instead",

@@ -177,6 +177,8 @@ impl ConsumerOptions {
     /// broker or database that is down. Default: 100 ms, doubling up to 30 s.
     ///
     /// A failed subscription is retried after at most 10 s. A retry policy can have its own backoff.
+    ///
+    /// Any other value than the default lets a mail be [repeated more often](RetryPolicy::backoff).
     #[must_use]
     pub fn backoff(mut self, backoff: Backoff) -> Self {
         self.backoff = backoff;

@@ -92,6 +92,10 @@ impl RetryPolicy {
     }
 
     /// The delay before each retry. Default: the backoff of the relay or the consumer.
+    ///
+    /// With the default, an external call with `on_unknown = repeat` waits longer and longer after unknown results, so a
+    /// mail is sent at most about 60 times in a day. Your own backoff turns that off. For such a call, also set
+    /// [`max_attempts`](Self::max_attempts).
     #[must_use]
     pub const fn backoff(mut self, backoff: Backoff) -> Self {
         self.backoff = Some(backoff);

@@ -1,6 +1,7 @@
 //! `cargo xtask book`: copies code into the pages, builds the book and checks its listings and links.
 
 mod arguments;
+mod length;
 mod links;
 mod listings;
 mod published;
@@ -19,9 +20,6 @@ use crate::tidy::list_files;
 use crate::workspace::Workspace;
 
 const ASSISTANTS: &str = "book/src/assistants.md";
-
-/// The maximum number of words of the page for coding assistants, as `wc -w` counts them.
-const MAX_WORDS: usize = 2_000;
 
 /// Runs the task; returns whether the book has no errors.
 pub(crate) fn run(workspace: &Workspace, options: &BookOptions) -> Result<bool> {
@@ -51,8 +49,8 @@ fn check(workspace: &Workspace, policy: Policy, extends: bool, report: &mut Repo
         }
         Ok(outcome(&errors, &chapters))
     })?;
-    report.step(&format!("length of {ASSISTANTS}"), || {
-        check_length(&workspace.root.join(ASSISTANTS))
+    report.step("length of the book's pages", || {
+        length::check(&workspace.root.join("book/src"))
     })?;
     report.step("book", || {
         let mdbook = match MDBOOK.locate(workspace, policy) {
@@ -69,14 +67,6 @@ fn check(workspace: &Workspace, policy: Policy, extends: bool, report: &mut Repo
         Ok(outcome(&errors, &pages))
     })?;
     Ok(())
-}
-
-fn check_length(page: &Path) -> Result<Outcome> {
-    let words = read(page)?.split_whitespace().count();
-    Ok(match words <= MAX_WORDS {
-        true => Outcome::Passed(format!("{words} of {MAX_WORDS} words")),
-        false => Outcome::Failed(format!("{words} words; cut it to {MAX_WORDS}")),
-    })
 }
 
 /// Adds `llms.txt` to the built book: the page for coding assistants, and links to all pages.

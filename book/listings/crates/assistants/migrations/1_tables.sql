@@ -6,3 +6,4 @@ CREATE TABLE orders (
     version bigint NOT NULL
 );
 CREATE TABLE ledger (order_id uuid NOT NULL, cents bigint NOT NULL);
+CREATE TABLE payouts (id uuid PRIMARY KEY, cents bigint NOT NULL, status text NOT NULL, receipt text);

@@ -1,5 +1,6 @@
 mod handlers;
 mod order;
+mod payouts;
 #[cfg(test)]
 mod tests;
 
@@ -9,6 +10,7 @@ use uuid::Uuid;
 
 use crate::handlers::Mailer;
 use crate::order::{NotOpen, Order};
+use crate::payouts::Bank;
 
 // `retry` needs a type that implements `std::error::Error`, so not `anyhow::Error`.
 #[derive(Debug, thiserror::Error)]
@@ -44,10 +46,12 @@ async fn main() -> anyhow::Result<()> {
     outbox.migrate().await?;
     sqlx::migrate!().run(outbox.pool()).await?;
 
-    // In a real service, your endpoints make these two calls.
+    // In a real service, your endpoints make these three calls.
     let id = place(&outbox, "ada@example.com", 900).await?;
     outbox.retry(|| pay(&outbox, id)).await?;
+    payouts::request(&outbox, 500).await?;
 
-    let app = App::new(outbox).database_broker().state(Mailer::default());
+    let app = App::new(outbox).database_broker();
+    let app = app.state(Mailer::default()).state(Bank::default());
     Ok(app.run().await?) // until Ctrl-C or SIGTERM
 }

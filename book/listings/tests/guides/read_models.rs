@@ -14,9 +14,9 @@ use crate::{TestResult, outbox, start};
 pub const TABLES: &str = concat!(
     "CREATE TABLE accounts (id BIGINT PRIMARY KEY, version BIGINT NOT NULL);
      INSERT INTO accounts VALUES (1, 1), (2, 1), (3, 1);
-     CREATE TABLE account_names (account_id bigint PRIMARY KEY, name text NOT NULL);
      CREATE TABLE account_list_v1 (cents bigint NOT NULL);",
-    include_str!("../../sql/account_list.sql")
+    include_str!("../../sql/account_list.sql"),
+    include_str!("../../sql/read_models.sql")
 );
 
 #[domain_event(version = 1)]
@@ -59,6 +59,7 @@ async fn add_deposit(event: Envelope<Deposited>, uow: &mut UnitOfWork<'_, Postgr
     Ok(())
 }
 
+// ANCHOR: any_order
 #[idempotent_handler(consumer = "account-list.v2", key = "{message_id}")]
 async fn set_name(
     event: Envelope<Renamed>,
@@ -74,6 +75,7 @@ async fn set_name(
     query.execute(uow.connection().await?).await?;
     Ok(())
 }
+// ANCHOR_END: any_order
 
 // ANCHOR: start
 #[idempotent_handler(consumer = "account-names.v1", key = "{message_id}", start = beginning)]
@@ -86,13 +88,24 @@ async fn list_name(event: Envelope<Renamed>, uow: &mut UnitOfWork<'_, Postgres>)
 }
 // ANCHOR_END: start
 
+// ANCHOR: rebuild
+#[idempotent_handler(consumer = "account-names.v2", key = "{message_id}", start = beginning)]
+async fn list_name_v2(event: Envelope<Renamed>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+    let sql = "INSERT INTO account_names_v2 AS list (account_id, name, renames) VALUES ($1, $2, 1)
+               ON CONFLICT (account_id) DO UPDATE SET name = $2, renames = list.renames + 1";
+    let query = sqlx::query(sql).bind(event.account_id).bind(&event.name);
+    query.execute(uow.connection().await?).await?;
+    Ok(())
+}
+// ANCHOR_END: rebuild
+
 // ANCHOR: arrays
 #[idempotent_handler(consumer = "balances", key = "{message_id}")]
 async fn add_to_balances(
     events: &[Envelope<Deposited>],
     uow: &mut UnitOfWork<'_, Postgres>,
 ) -> Result<()> {
-    let sql = "INSERT INTO account_list_v2 AS list (account_id, cents)
+    let sql = "INSERT INTO account_balances AS list (account_id, cents)
                SELECT id, sum(cents) FROM unnest($1::bigint[], $2::bigint[]) AS deposit (id, cents)
                GROUP BY id ORDER BY id
                ON CONFLICT (account_id) DO UPDATE SET cents = list.cents + excluded.cents";
@@ -188,13 +201,26 @@ async fn a_new_consumer_starts_at_the_beginning() -> TestResult {
     old_release.shutdown().await?;
 
     let app = App::new(outbox.clone()).database_broker();
-    let app = app.select_consumers(|name| name == "account-names.v1");
+    // ANCHOR: keep
+    use outbox_runtime::retention::{Keep, Retention};
+
+    let month = Duration::from_secs(30 * 24 * 3600);
+    let forever = Keep::for_age(Duration::MAX);
+    let app = app.retention(Retention::for_age(month).outbox(forever));
+    // ANCHOR_END: keep
+    let app = app.select_consumers(|name| name.starts_with("account-names."));
     let app = app.start().await?;
     change(&outbox, 2, "new").await?;
-    eventually!(app.counts().consumers.handled == 4);
+    eventually!(app.counts().consumers.handled == 8);
     let names =
         sqlx::query_scalar::<_, String>("SELECT name FROM account_names ORDER BY account_id");
     assert_eq!(names.fetch_all(outbox.pool()).await?, ["second", "new"]);
+    let sql = "SELECT name || ' ' || renames FROM account_names_v2 ORDER BY account_id";
+    let rebuilt = sqlx::query_scalar::<_, String>(sql);
+    assert_eq!(
+        rebuilt.fetch_all(outbox.pool()).await?,
+        ["second 2", "new 2"]
+    );
     Ok(app.shutdown().await?)
 }
 
@@ -246,7 +272,7 @@ async fn a_batch_handler_adds_each_deposit_once() -> TestResult {
     }
     app.handle_all().await?;
     let sums =
-        sqlx::query_scalar::<_, i64>("SELECT cents FROM account_list_v2 ORDER BY account_id");
+        sqlx::query_scalar::<_, i64>("SELECT cents FROM account_balances ORDER BY account_id");
     assert_eq!(sums.fetch_all(outbox.pool()).await?, [3, 2, 1]);
     Ok(())
 }
@@ -263,7 +289,7 @@ async fn a_batch_adds_several_deposits_to_one_row_on_postgres() -> TestResult {
         uow.commit().await?;
     }
     let sums =
-        sqlx::query_scalar::<_, i64>("SELECT cents FROM account_list_v2 ORDER BY account_id");
+        sqlx::query_scalar::<_, i64>("SELECT cents FROM account_balances ORDER BY account_id");
     assert_eq!(sums.fetch_all(outbox.pool()).await?, [26, 5, 32]);
     Ok(())
 }

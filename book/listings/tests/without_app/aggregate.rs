@@ -1,29 +1,33 @@
 //! Listings of the chapter on `#[aggregate]`.
 
 use book_listings::{SqliteFile, postgres};
+use outbox_runtime::Generates;
 use outbox_runtime::prelude::*;
-use outbox_runtime::{Generates, entity};
 use sqlx::{PgPool, Postgres};
 
 type TestResult = Result<(), Box<dyn std::error::Error>>;
 
+// ANCHOR: id
 typed_id! {
-    /// The id of an order.
+    #[derive(Copy)]
     pub struct OrderId(i64);
 }
+// ANCHOR_END: id
 
-#[domain_event(version = 1)]
+#[domain_event(version = 1, name = "ordering.order-placed")]
 pub struct OrderPlaced {
     pub order_id: OrderId,
 }
 
-#[domain_event(version = 1)]
+#[domain_event(version = 1, name = "ordering.item-removed")]
 pub struct ItemRemoved {
     pub order_id: OrderId,
     pub sku: String,
 }
 
 // ANCHOR: order
+use outbox_runtime::entity; // not in the prelude
+
 #[aggregate(table = "orders", events(OrderPlaced, ItemRemoved))]
 pub struct Order {
     #[aggregate(sequence = "order_ids")]
@@ -36,7 +40,7 @@ pub struct Order {
     root: AggregateRoot, // the version and the raised events
 }
 
-#[entity] // use outbox_runtime::entity;
+#[entity]
 pub struct OrderItem {
     #[entity(id)]
     sku: String,
@@ -48,14 +52,14 @@ pub struct Address {
     street: String,
     city: String,
 }
-// ANCHOR_END: order
 
-#[derive(Debug, Clone, Copy, PartialEq, sqlx::Type)]
-#[sqlx(type_name = "text", rename_all = "lowercase")]
+#[value_object(rename_all = "snake_case")]
+#[derive(Debug, Clone, Copy, PartialEq)]
 pub enum OrderStatus {
     Placed,
     Shipped,
 }
+// ANCHOR_END: order
 
 #[derive(Debug, thiserror::Error)]
 pub enum OrderError {
@@ -67,7 +71,7 @@ pub enum OrderError {
 impl Order {
     pub fn place(id: OrderId, ship_to: Address, items: Vec<OrderItem>) -> Self {
         let mut order = Self {
-            id: id.clone(),
+            id,
             status: OrderStatus::Placed,
             ship_to,
             items,
@@ -83,7 +87,7 @@ impl Order {
         }
         self.items.retain(|item| item.sku != sku);
         self.raise(ItemRemoved {
-            order_id: self.id.clone(),
+            order_id: self.id,
             sku: sku.to_owned(),
         });
         Ok(())
@@ -114,21 +118,25 @@ where
     };
     let items = vec![item("rug"), item("lamp"), item("bulb")];
 
+    // ANCHOR: add
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let id = uow.next_id::<Order>().await?;
-    let mut order = Order::place(id.clone(), address, items);
+    let mut order = Order::place(id, address, items);
     uow.add(&mut order).await?;
     uow.commit().await?; // the order, its items and OrderPlaced
+    // ANCHOR_END: add
 
     let mut uow = outbox.begin(MessageContext::new()).await?;
     uow.update(&id, |order: &mut Order| order.remove_item("lamp"))
         .await??;
     uow.commit().await?; // deletes one item, and stores ItemRemoved
 
+    // ANCHOR: remove
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let mut order = uow.get::<Order>(&id).await?;
     uow.remove(&mut order).await?;
     uow.commit().await?;
+    // ANCHOR_END: remove
     let skus: Vec<&str> = order.items.iter().map(|item| item.sku.as_str()).collect();
     assert_eq!(skus, ["bulb", "rug"]);
     assert_eq!(order.ship_to.city, "York");
@@ -167,6 +175,84 @@ async fn an_order_with_items_is_stored_on_postgres() -> TestResult {
     Ok(())
 }
 
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn an_item_is_removed_from_all_placed_orders() -> TestResult {
+    let pool = postgres("query", ORDERS).await;
+    let outbox = Outbox::new("ordering", pool.clone());
+    outbox.migrate().await?;
+    let rows = "INSERT INTO orders SELECT generate_series(1, 52), 'placed', 'Mill Lane', 'York', 1;
+                UPDATE orders SET status = 'shipped' WHERE id = 52;
+                INSERT INTO order_items SELECT id, unnest(ARRAY['lamp', 'rug']), 1 FROM orders";
+    sqlx::raw_sql(rows).execute(&pool).await?;
+
+    // The second run finds nothing.
+    for sku in ["lamp", "lamp"] {
+        // ANCHOR: query
+        let sql = "SELECT id FROM orders
+                   WHERE status = 'placed'
+                   AND id IN (SELECT order_id FROM order_items WHERE sku = $1)
+                   ORDER BY id LIMIT 50
+                   FOR UPDATE";
+        loop {
+            let mut uow = outbox.begin(MessageContext::new()).await?;
+            let orders: Vec<Order> = uow.find_all(sqlx::query(sql).bind(sku)).await?;
+            if orders.is_empty() {
+                break;
+            }
+            for mut order in orders {
+                order.remove_item(sku)?;
+                uow.save(&mut order).await?;
+            }
+            uow.commit().await?;
+        }
+        // ANCHOR_END: query
+        let counts: (i64, i64) = sqlx::query_as(ITEMS_AND_EVENTS).fetch_one(&pool).await?;
+        assert_eq!(counts, (53, 51));
+    }
+    Ok(())
+}
+
+#[domain_event(version = 1, name = "catalog.price-changed")]
+pub struct PriceChanged {
+    pub product_id: i64,
+}
+
+// ANCHOR: require_event
+#[aggregate(table = "products", events(PriceChanged), require_event)]
+pub struct Product {
+    id: i64,
+    cents: i64,
+    root: AggregateRoot,
+}
+// ANCHOR_END: require_event
+
+#[tokio::test]
+async fn a_change_without_an_event_is_refused() -> TestResult {
+    let tables = "
+        CREATE TABLE products (id bigint PRIMARY KEY, cents bigint NOT NULL, version bigint NOT NULL);
+        INSERT INTO products VALUES (1, 100, 1)";
+    let file = SqliteFile::with_tables(tables).await;
+    let outbox = Outbox::new("catalog", file.pool.clone());
+    outbox.migrate().await?;
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    let mut product = uow.get::<Product>(&1).await?;
+    product.cents = 200;
+    let saved = uow.save(&mut product).await;
+    assert!(matches!(saved, Err(Error::MissingEvent { .. })));
+    assert!(uow.commit().await.is_err());
+
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    let mut product = uow.get::<Product>(&1).await?;
+    product.cents += 1;
+    product.raise(PriceChanged { product_id: 1 });
+    uow.save(&mut product).await?;
+    uow.commit().await?;
+    let cents = sqlx::query_scalar::<_, i64>("SELECT cents FROM products");
+    assert_eq!(cents.fetch_one(&file.pool).await?, 101);
+    Ok(())
+}
+
 // ANCHOR: nested
 #[value_object]
 pub struct Delivery {
@@ -202,6 +288,7 @@ pub struct InvoiceLine {
     cents: i64,
 }
 
+// ANCHOR: unique
 #[aggregate(table = "buyers", unique(login))]
 pub struct Buyer {
     #[aggregate(generated)]
@@ -210,6 +297,12 @@ pub struct Buyer {
     root: AggregateRoot,
 }
 
+async fn find_buyer(uow: &mut UnitOfWork<'_, Postgres>, login: &str) -> Result<Option<Buyer>> {
+    uow.find_by(Buyer::by_login(login)).await
+}
+// ANCHOR_END: unique
+
+// ANCHOR: find_or_create
 async fn find_or_create(outbox: &Outbox<Postgres>, login: &str) -> Result<i64> {
     let mut uow = outbox.begin(MessageContext::new()).await?;
     if let Some(buyer) = uow.find_by(Buyer::by_login(login)).await? {
@@ -224,6 +317,7 @@ async fn find_or_create(outbox: &Outbox<Postgres>, login: &str) -> Result<i64> {
     uow.commit().await?;
     Ok(buyer.id)
 }
+// ANCHOR_END: find_or_create
 
 #[aggregate(table = "parcels")]
 pub struct Parcel {
@@ -316,5 +410,9 @@ async fn two_requests_create_one_buyer() -> Result<()> {
     let (first, second) = tokio::try_join!(request(), request())?;
     assert_eq!(first, second);
     assert_eq!(count(outbox.pool(), "SELECT count(*) FROM buyers").await, 1);
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    let ada = find_buyer(&mut uow, "ada").await?;
+    assert_eq!(ada.map(|buyer| buyer.id), Some(first));
+    assert!(find_buyer(&mut uow, "bob").await?.is_none());
     Ok(())
 }

@@ -23,20 +23,57 @@ fn name_and_version_are_constants() {
 #[domain_event(version = 1, name = "shipping.order-shipped")]
 pub struct OrderShipped {
     pub order_id: String,
+    pub carrier: String,
 }
 // ANCHOR_END: name
 
-/// An event of the ordering service, with the fields that this service needs.
-#[domain_event(version = 1, name = "ordering.order-placed")]
-pub struct PlacedOrder {
-    pub order_id: String,
-}
+const SHIPPED: &str = r#"{"order_id":"order-1","carrier":"post"}"#;
 
 #[test]
-fn other_fields_are_ignored() -> Result<(), DecodeError> {
-    let event = PlacedOrder::decode(1, r#"{"order_id":"order-1","total_cents":12000}"#)?;
-    assert_eq!(event.order_id, "order-1");
-    Ok(())
+fn the_payload_has_the_fields() {
+    let event = OrderShipped {
+        order_id: "order-1".to_owned(),
+        carrier: "post".to_owned(),
+    };
+    assert_eq!(event.encode().expect("JSON"), SHIPPED);
+}
+
+mod next_release {
+    use outbox_runtime::prelude::*;
+
+    // ANCHOR: added
+    #[domain_event(version = 1, name = "shipping.order-shipped")]
+    pub struct OrderShipped {
+        pub order_id: String,
+        pub carrier: String,
+        #[serde(default)]
+        pub express: bool,
+    }
+    // ANCHOR_END: added
+
+    #[test]
+    fn an_added_field_has_its_default() {
+        let event = OrderShipped::decode(1, super::SHIPPED).expect("the old payload");
+        assert_eq!((event.carrier.as_str(), event.express), ("post", false));
+    }
+}
+
+mod billing {
+    use outbox_runtime::prelude::*;
+
+    // ANCHOR: foreign
+    // In the billing service, which does not need the carrier:
+    #[domain_event(version = 1, name = "shipping.order-shipped")]
+    pub struct OrderShipped {
+        pub order_id: String,
+    }
+    // ANCHOR_END: foreign
+
+    #[test]
+    fn other_fields_are_ignored() {
+        let event = OrderShipped::decode(1, super::SHIPPED).expect("the whole payload");
+        assert_eq!(event.order_id, "order-1");
+    }
 }
 
 #[domain_event(version = 1, name = "payment.answered", key = "{order_id}:answered")]
@@ -130,8 +167,7 @@ fn a_version_from_the_future_is_refused() {
 }
 
 // ANCHOR: key
-/// An order is paid once, even if the payment is reported twice.
-#[domain_event(version = 1, key = "{order_id}:OrderPaid:v1")]
+#[domain_event(version = 1, name = "payment.order-paid", key = "{order_id}")]
 pub struct OrderPaid {
     pub order_id: String,
     pub cents: i64,
@@ -145,19 +181,19 @@ async fn a_business_key_is_stored_once() -> Result<(), Error> {
     let outbox = Outbox::new("payment", pool);
     outbox.migrate().await?;
 
-    for attempt in 1..=2 {
+    for (order_id, is_new) in [("order-1", true), ("order-1", false), ("order-2", true)] {
         let mut uow = outbox.begin(MessageContext::new()).await?;
         uow.raise(OrderPaid {
-            order_id: "order-1".to_owned(),
+            order_id: order_id.to_owned(),
             cents: 12_000,
         })?;
         match uow.commit().await {
-            Ok(()) => assert_eq!(attempt, 1),
+            Ok(()) => assert!(is_new),
             Err(Error::DuplicateEvent { keys, .. }) => {
-                assert_eq!(attempt, 2); // the whole unit of work is rolled back
+                assert!(!is_new); // the whole unit of work is rolled back
                 assert_eq!(
                     keys,
-                    [("OrderPaid".to_owned(), "order-1:OrderPaid:v1".to_owned())]
+                    [("payment.order-paid".to_owned(), "order-1".to_owned())]
                 );
             }
             Err(other) => return Err(other),

@@ -95,7 +95,6 @@ async fn a_fleet_is_created_found_and_guarded_by_a_trigger()
     sqlx::raw_sql(rows).execute(&pool).await?;
     let driver = DriverId::from(7);
 
-    // ANCHOR: query
     let sql = "SELECT id FROM fleet
                WHERE id IN (SELECT fleet_id FROM fleet_driver WHERE driver_id = $1)
                ORDER BY id LIMIT 50
@@ -112,7 +111,6 @@ async fn a_fleet_is_created_found_and_guarded_by_a_trigger()
         }
         uow.commit().await?;
     }
-    // ANCHOR_END: query
 
     let stored = "SELECT version, driver_id FROM fleet JOIN fleet_driver ON id = fleet_id";
     let stored: Vec<(i64, i64)> = sqlx::query_as(stored).fetch_all(&pool).await?;

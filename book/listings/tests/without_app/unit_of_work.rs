@@ -9,13 +9,13 @@ use sqlx::{PgPool, Postgres};
 
 typed_id! { pub struct AccountId(i64); }
 
-#[domain_event(version = 1)]
+#[domain_event(version = 1, name = "bank.money-moved")]
 pub struct MoneyMoved {
     pub account_id: AccountId,
     pub cents: i64,
 }
 
-#[domain_event(version = 1)]
+#[domain_event(version = 1, name = "bank.day-closed")]
 pub struct DayClosed {
     pub day: String,
 }
@@ -62,30 +62,33 @@ pub enum TransferError {
     InsufficientFunds(#[from] InsufficientFunds),
 }
 
-async fn transfer<DB: Stores<Account>>(
-    outbox: &Outbox<DB>,
-    from: i64,
-    to: i64,
-    cents: i64,
+async fn transfer(
+    outbox: &Outbox<Postgres>,
+    from: &AccountId,
+    to: &AccountId,
+    cents: u32,
 ) -> Result<(), TransferError> {
+    let cents = i64::from(cents);
     let mut uow = outbox.begin(MessageContext::new()).await?;
-    let (from, to) = (AccountId::from(from), AccountId::from(to));
-    uow.update(&from, |account: &mut Account| account.change(-cents))
+    uow.update(from, |account: &mut Account| account.change(-cents))
         .await??;
-    uow.update(&to, |account: &mut Account| account.change(cents))
+    uow.update(to, |account: &mut Account| account.change(cents))
         .await??;
     uow.commit().await?;
     Ok(())
 }
 // ANCHOR_END: transfer
 
-async fn transfer_with_retry<DB: Stores<Account>>(
-    outbox: &Outbox<DB>,
-    from: i64,
-    to: i64,
-    cents: i64,
+async fn transfer_with_retry(
+    outbox: &Outbox<Postgres>,
+    from: &AccountId,
+    to: &AccountId,
+    cents: u32,
 ) -> Result<(), TransferError> {
-    outbox.retry(|| transfer(outbox, from, to, cents)).await
+    // ANCHOR: retry
+    outbox.retry(|| transfer(outbox, from, to, cents)).await?;
+    // ANCHOR_END: retry
+    Ok(())
 }
 
 const TABLES: &str = "
@@ -101,24 +104,42 @@ async fn two_accounts<DB: Stores<Account>>(outbox: &Outbox<DB>) -> Result<(), Er
     uow.commit().await
 }
 
+// ANCHOR: generic
 async fn balance<DB: Stores<Account>>(outbox: &Outbox<DB>, id: i64) -> Result<i64, Error> {
     let mut uow = outbox.begin(MessageContext::new()).await?;
-    Ok(uow
-        .get::<Account>(&AccountId::from(id))
-        .await?
-        .balance_cents)
+    let account = uow.get::<Account>(&AccountId::from(id)).await?;
+    Ok(account.balance_cents)
+}
+// ANCHOR_END: generic
+
+#[tokio::test]
+async fn a_generic_function_runs_on_sqlite() -> Result<(), Error> {
+    let file = SqliteFile::with_tables(TABLES).await;
+    let outbox = Outbox::new("bank", file.pool.clone());
+    two_accounts(&outbox).await?;
+    assert_eq!(balance(&outbox, 1).await?, 10_000);
+    assert_eq!(balance(&outbox, 2).await?, 0);
+    Ok(())
 }
 
-async fn transfers_balance<DB: Stores<Account>>(outbox: Outbox<DB>) -> Result<(), TransferError> {
-    two_accounts(&outbox).await?;
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn transfers_balance_on_postgres() -> Result<(), TransferError> {
+    let outbox = bank().await?;
+    let (first, second) = (AccountId::from(1), AccountId::from(2));
     assert!(matches!(
-        transfer(&outbox, 2, 1, 1).await,
+        transfer(&outbox, &second, &first, 1).await,
         Err(TransferError::InsufficientFunds(_))
+    ));
+    // The first account is already changed when the second is missing.
+    assert!(matches!(
+        transfer(&outbox, &first, &AccountId::from(3), 1).await,
+        Err(TransferError::Store(Error::NotFound { .. }))
     ));
     // Both begin from the same versions; the slower one meets a conflict and repeats.
     let (one, two) = tokio::join!(
-        transfer_with_retry(&outbox, 1, 2, 4_000),
-        transfer_with_retry(&outbox, 1, 2, 500)
+        transfer_with_retry(&outbox, &first, &second, 4_000),
+        transfer_with_retry(&outbox, &first, &second, 500)
     );
     one?;
     two?;
@@ -128,16 +149,20 @@ async fn transfers_balance<DB: Stores<Account>>(outbox: Outbox<DB>) -> Result<()
 }
 
 #[tokio::test]
-async fn transfers_balance_on_sqlite() -> Result<(), TransferError> {
-    let file = SqliteFile::with_tables(TABLES).await;
-    transfers_balance(Outbox::new("bank", file.pool.clone())).await
-}
-
-#[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn transfers_balance_on_postgres() -> Result<(), TransferError> {
-    let pool = postgres("transfer", TABLES).await;
-    transfers_balance(Outbox::new("bank", pool)).await
+async fn a_loaded_account_is_saved() -> Result<(), TransferError> {
+    let outbox = bank().await?;
+    let id = AccountId::from(1);
+    // ANCHOR: save
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    let mut account = uow.get::<Account>(&id).await?;
+    account.change(-500)?;
+    uow.save(&mut account).await?;
+    uow.commit().await?;
+    // ANCHOR_END: save
+    assert_eq!(balance(&outbox, 1).await?, 9_500);
+    assert_eq!(balance(&outbox, 2).await?, 0);
+    Ok(())
 }
 
 async fn bank() -> Result<Outbox<Postgres>, Error> {
@@ -159,14 +184,16 @@ async fn count(pool: &PgPool, what: &'static str) -> i64 {
 async fn own_sql_shares_the_transaction() -> Result<(), Box<dyn std::error::Error>> {
     let outbox = bank().await?;
     let id = AccountId::from(1);
+    // ANCHOR: sql
     let mut uow = outbox.begin(MessageContext::new()).await?;
     uow.update(&id, |account: &mut Account| account.change(-500))
         .await??;
     sqlx::query("INSERT INTO audit (note) VALUES ($1)")
         .bind("500 cents went out")
-        .execute(&mut *uow.connection().await?)
+        .execute(uow.connection().await?)
         .await?;
     uow.commit().await?; // the account, the event and the note
+    // ANCHOR_END: sql
     assert_eq!(count(outbox.pool(), "SELECT count(*) FROM audit").await, 1);
     Ok(())
 }
@@ -203,11 +230,12 @@ async fn a_savepoint_rolls_back_a_part() -> Result<(), Box<dyn std::error::Error
 #[ignore = "needs PostgreSQL"]
 async fn an_event_needs_no_aggregate() -> Result<(), Error> {
     let outbox = bank().await?;
+    let day = "2026-02-24".to_owned();
+    // ANCHOR: raise
     let mut uow = outbox.begin(MessageContext::new()).await?;
-    uow.raise(DayClosed {
-        day: "2026-02-24".to_owned(),
-    })?;
+    uow.raise(DayClosed { day })?;
     uow.commit().await?;
+    // ANCHOR_END: raise
     assert_eq!(
         count(outbox.pool(), "SELECT count(*) FROM outbox_message").await,
         1
@@ -251,7 +279,7 @@ async fn an_unsaved_event_is_never_lost() -> Result<(), Box<dyn std::error::Erro
 }
 
 // ANCHOR: reminder
-#[domain_event(version = 1, key = "{account_id}")]
+#[domain_event(version = 1, name = "bank.reminder-due", key = "{account_id}")]
 pub struct ReminderDue {
     pub account_id: AccountId,
 }
@@ -287,14 +315,12 @@ async fn an_event_is_scheduled_and_cancelled() -> Result<(), Error> {
 #[ignore = "needs PostgreSQL"]
 async fn many_are_loaded_at_once() -> Result<(), Error> {
     let outbox = bank().await?;
-    // ANCHOR: loads
     let (first, second) = (AccountId::from(1), AccountId::from(2));
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let account = uow.get::<Account>(&first).await?; // must exist
     let missing = uow.find::<Account>(&AccountId::from(3)).await?; // may be missing
     let both = uow.get_many::<Account>(&[first.clone(), second]).await?; // one query
     let locked = uow.get_for_update::<Account>(&first).await?; // opens the transaction
-    // ANCHOR_END: loads
     assert!(missing.is_none());
     assert_eq!(both.len(), 2);
     assert_eq!(account.root().version(), locked.root().version());
@@ -327,8 +353,8 @@ async fn a_context_is_inherited_by_events() -> Result<(), Error> {
     let outbox = bank().await?;
     // ANCHOR: context
     let context = MessageContext::new()
-        .correlation_id("transfer-2026-000123")
-        .causation_id("request 7f3a")
+        .correlation_id("transfer-2026-000123") // the whole business process
+        .causation_id("request 7f3a") // the direct cause
         .traceparent("00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01")
         .header("user", "ada");
     let mut uow = outbox.begin(context).await?;

@@ -1,17 +1,19 @@
 //! The former jobs. They need no aggregate.
 
+// ANCHOR: imports
 use anyhow::{Result, bail};
 use chrono::{DateTime, Utc};
 use outbox_runtime::prelude::*;
 use sqlx::Postgres;
+// ANCHOR_END: imports
 
 // ANCHOR: raise
-#[domain_event(version = 1)]
+#[domain_event(version = 1, name = "SignedUp")]
 pub struct SignedUp {
     pub member: i64,
 }
 
-#[domain_event(version = 1)]
+#[domain_event(version = 1, name = "TrialEnded")]
 pub struct TrialEnded {
     pub member: i64,
 }
@@ -66,6 +68,7 @@ impl Mailer {
     }
 }
 
+// ANCHOR: move
 pub async fn move_jobs(outbox: &Outbox<Postgres>) -> Result<()> {
     loop {
         let mut tx = outbox.pool().begin().await?;
@@ -92,3 +95,4 @@ pub async fn move_jobs(outbox: &Outbox<Postgres>) -> Result<()> {
         outbox.commit(tx).await?;
     }
 }
+// ANCHOR_END: move

@@ -25,7 +25,9 @@ async fn main() -> anyhow::Result<()> {
         Some(other) => bail!("unknown command {other:?}; pass `web`, `move-jobs` or nothing"),
     };
     // Otherwise, a worker of the last release would acknowledge the events of a new kind of job.
+    // ANCHOR: announce
     outbox.announce_handlers(|_| true).await?;
+    // ANCHOR_END: announce
     let data = Data::new(outbox.clone());
     let web = move || {
         actix_web::App::new()
@@ -33,11 +35,13 @@ async fn main() -> anyhow::Result<()> {
             .configure(layered::web::routes)
     };
     let server = HttpServer::new(web).bind(var("WEB").unwrap_or("127.0.0.1:3000".into()))?;
+    // ANCHOR: app
     let server = tokio::spawn(server.run());
     if has_worker {
         let app = App::new(outbox.clone()).database_broker();
         app.state(Mailer).state(pool).run().await?; // until Ctrl-C or SIGTERM
     }
     server.await??;
+    // ANCHOR_END: app
     Ok(())
 }

@@ -1,16 +1,19 @@
 //! What job queues offer as options: unique jobs, jobs in steps, and batches.
 
+// ANCHOR: imports
 use std::time::Duration;
 
 use anyhow::Result;
 use outbox_runtime::prelude::*;
 use sqlx::Postgres;
+// ANCHOR_END: imports
 
 // Enqueue unless it is waiting.
 
 /// The key decides which jobs are the same. Schedule it only with `reschedule_after`, because `raise` refuses a key that
 /// was used before. Each call postpones the waiting job: it runs when the member's points have not changed for the delay.
-#[domain_event(version = 1, key = "{member}")]
+// ANCHOR: unique
+#[domain_event(version = 1, name = "RankingOutdated", key = "{member}")]
 pub struct RankingOutdated {
     pub member: i64,
 }
@@ -26,7 +29,7 @@ pub async fn set_points(outbox: &Outbox<Postgres>, member: i64, points: i64) -> 
     Ok(outbox.commit(tx).await?)
 }
 
-/// With the member as its key, only the first job would ever run.
+/// With the member in its `key`, this handler would run only once for each member.
 #[idempotent_handler(consumer = "rankings", key = "{message_id}")]
 async fn rank(event: Envelope<RankingOutdated>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     // The lock keeps two jobs of one member from writing in the wrong order.
@@ -38,12 +41,14 @@ async fn rank(event: Envelope<RankingOutdated>, uow: &mut UnitOfWork<'_, Postgre
         .await?;
     Ok(())
 }
+// ANCHOR_END: unique
 
 // A chain of steps. A deployment repeats at most one of them.
 
+// ANCHOR: steps
 const ROWS_IN_A_STEP: i64 = 1_000;
 
-#[domain_event(version = 1)]
+#[domain_event(version = 1, name = "ExportStepDue")]
 pub struct ExportStepDue {
     pub export: i64,
     /// The last member that is exported.
@@ -79,21 +84,23 @@ async fn export_step(
     finish.bind(export).execute(uow.connection().await?).await?;
     Ok(())
 }
+// ANCHOR_END: steps
 
 // When all are done. Each job counts down in its own transaction, so a redelivery does not count twice.
 
-#[domain_event(version = 1)]
+// ANCHOR: campaign
+#[domain_event(version = 1, name = "InvitationDue")]
 pub struct InvitationDue {
     pub campaign: i64,
     pub member: i64,
 }
 
-#[domain_event(version = 1)]
+#[domain_event(version = 1, name = "InvitationFailed")]
 pub struct InvitationFailed {
     pub campaign: i64,
 }
 
-#[domain_event(version = 1)]
+#[domain_event(version = 1, name = "CampaignFinished")]
 pub struct CampaignFinished {
     pub campaign: i64,
 }
@@ -112,7 +119,9 @@ pub async fn start_campaign(outbox: &Outbox<Postgres>, members: &[i64]) -> Resul
     uow.commit().await?;
     Ok(campaign)
 }
+// ANCHOR_END: campaign
 
+// ANCHOR: count_down
 #[external_call(name = "invitation", on_unknown = repeat)]
 async fn invite(event: &InvitationDue) -> Result<(), CallError> {
     // Stands for a mail server that rejects some addresses.
@@ -150,3 +159,4 @@ async fn count_down(uow: &mut UnitOfWork<'_, Postgres>, campaign: i64) -> Result
     }
     Ok(())
 }
+// ANCHOR_END: count_down

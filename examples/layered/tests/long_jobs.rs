@@ -20,6 +20,7 @@ struct BonusDue {
 }
 
 /// An effect once with a pool of sqlx 0.8. With Diesel, run the same two statements in one transaction.
+// ANCHOR: add_bonus
 async fn add_bonus(pool: &sqlx08::PgPool, call: &Call, member: i64) -> sqlx08::Result<()> {
     let mut tx = pool.begin().await?;
     let claim = sqlx08::query("INSERT INTO finished_calls VALUES ($1) ON CONFLICT DO NOTHING");
@@ -35,6 +36,7 @@ async fn add_bonus(pool: &sqlx08::PgPool, call: &Call, member: i64) -> sqlx08::R
     }
     tx.commit().await
 }
+// ANCHOR_END: add_bonus
 
 #[external_call(name = "bonus", on_unknown = repeat, handler(key = "{message_id}"))]
 async fn bonus(

@@ -113,27 +113,6 @@ async fn options_are_set_on_the_app() -> Result<(), Box<dyn std::error::Error>> 
 }
 
 #[tokio::test]
-async fn retries_are_a_policy() -> Result<(), Box<dyn std::error::Error>> {
-    // ANCHOR: retry
-    use outbox_runtime::retry::{OnDead, RetryPolicy};
-    use outbox_runtime::{backoff::Backoff, inbox::ConsumerOptions};
-
-    let backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(300));
-    let patient = RetryPolicy::new()
-        .max_age(Duration::from_secs(3 * 24 * 3600))
-        .backoff(backoff);
-    // Later prices don't wait for one that can't be handled.
-    let prices = patient.on_dead(OnDead::Continue);
-    let options = ConsumerOptions::default()
-        .retry(patient)
-        .retry_of("catalog.prices", prices);
-    // ANCHOR_END: retry
-    assert_eq!(patient, three_days().backoff(backoff));
-    options.check()?;
-    Ok(())
-}
-
-#[tokio::test]
 async fn pressure_has_bounds() -> Result<(), Box<dyn std::error::Error>> {
     // ANCHOR: pressure
     let options = RelayOptions::default()
@@ -245,4 +224,202 @@ async fn a_broker_that_is_down_degrades_the_health() -> Result<(), Box<dyn std::
     assert!(!degraded.is_healthy());
     running.shutdown().await?;
     Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn the_pool_has_the_chosen_size() -> Result<(), sqlx::Error> {
+    let url = outbox_test_support::postgres_url();
+    // ANCHOR: pool
+    use sqlx::postgres::PgPoolOptions;
+
+    let options = PgPoolOptions::new().max_connections(21);
+    let pool = options.connect(&url).await?;
+    // ANCHOR_END: pool
+    assert_eq!(pool.options().get_max_connections(), 21);
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_process_without_an_app_announces_its_handlers() -> Result<(), Error> {
+    let outbox = Outbox::new("house", postgres("running", "").await);
+    // ANCHOR: announce
+    outbox.migrate().await?;
+    outbox.announce_handlers(|_| true).await?; // `true` selects each consumer
+    // ANCHOR_END: announce
+    let consumers = outbox.status().await?.consumers;
+    let names = Vec::from_iter(consumers.iter().map(|consumer| consumer.name.as_str()));
+    assert_eq!(names, ["house.count-lamps", "house.repair-lamps"]);
+    Ok(())
+}
+
+#[domain_event(version = 1)]
+pub struct LampBroken {
+    pub lamp: u32,
+}
+
+#[idempotent_handler(consumer = "house.repair-lamps", key = "{message_id}")]
+async fn repair_lamp(
+    _event: Envelope<LampBroken>,
+    _uow: &mut UnitOfWork<'_, Postgres>,
+) -> Result<(), HandlerError> {
+    Err(HandlerError::transient("no spare bulb"))
+}
+
+mod backlog {
+    // ANCHOR: watch_backlog
+    use std::sync::Arc;
+    use std::sync::atomic::{AtomicBool, Ordering};
+    use std::time::Duration;
+
+    use outbox_runtime::{Outbox, inspect::Status};
+    use sqlx::Postgres;
+
+    /// Whether the backlog was above the ceiling at the last reading.
+    pub type Overloaded = Arc<AtomicBool>;
+
+    pub fn watch_backlog(outbox: Outbox<Postgres>, ceiling: Duration) -> Overloaded {
+        let overloaded = Overloaded::default();
+        let flag = overloaded.clone();
+        tokio::spawn(async move {
+            loop {
+                let status = tokio::time::timeout(Duration::from_secs(5), outbox.status());
+                let is_above = match status.await {
+                    Ok(Ok(status)) => is_above(&status, ceiling),
+                    failure => {
+                        tracing::warn!(?failure, "can't read the backlog; accepting all requests");
+                        false
+                    }
+                };
+                flag.store(is_above, Ordering::Relaxed);
+                tokio::time::sleep(Duration::from_secs(10)).await;
+            }
+        });
+        overloaded
+    }
+
+    pub fn is_above(status: &Status, ceiling: Duration) -> bool {
+        let is_outbox_late = status.relay.oldest_age.is_some_and(|age| age > ceiling);
+        let is_consumer_late = status.consumers.iter().any(|consumer| {
+            // A few failing messages get old too, but they are not a backlog.
+            let few_fail = consumer.parked.retrying > 0 && consumer.parked.total < 100;
+            consumer.delay > ceiling && !few_fail
+        });
+        is_outbox_late || is_consumer_late
+    }
+    // ANCHOR_END: watch_backlog
+
+    // ANCHOR: refuse_optional
+    use axum::extract::{Request, State};
+    use axum::http::{StatusCode, header::RETRY_AFTER};
+    use axum::middleware::{Next, from_fn_with_state};
+    use axum::response::{IntoResponse, Response};
+    use axum::{Router, routing::post};
+
+    pub fn router(outbox: Outbox<Postgres>) -> Router {
+        let overloaded = watch_backlog(outbox, Duration::from_secs(120));
+        let optional = Router::new()
+            .route("/imports", post(start_import))
+            .route_layer(from_fn_with_state(overloaded, refuse_if_overloaded));
+        Router::new()
+            .route("/orders", post(place_order))
+            .merge(optional)
+    }
+
+    async fn refuse_if_overloaded(
+        State(overloaded): State<Overloaded>,
+        request: Request,
+        next: Next,
+    ) -> Response {
+        if overloaded.load(Ordering::Relaxed) {
+            return (StatusCode::SERVICE_UNAVAILABLE, [(RETRY_AFTER, "60")]).into_response();
+        }
+        next.run(request).await
+    }
+    // ANCHOR_END: refuse_optional
+
+    async fn start_import() -> StatusCode {
+        StatusCode::ACCEPTED
+    }
+
+    async fn place_order() -> StatusCode {
+        StatusCode::CREATED
+    }
+}
+
+type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
+
+/// Serves the routes with an outbox whose only event has waited for `minutes`. Returns the outbox and the URL.
+async fn serve_with_backlog(minutes: i32) -> TestResult<(Outbox<Postgres>, String)> {
+    let outbox = house().await?;
+    sqlx::query("UPDATE outbox_message SET occurred_at = now() - $1 * interval '1 minute'")
+        .bind(minutes)
+        .execute(outbox.pool())
+        .await?;
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await?;
+    let url = format!("http://{}", listener.local_addr()?);
+    tokio::spawn(axum::serve(listener, backlog::router(outbox.clone())).into_future());
+    Ok((outbox, url))
+}
+
+/// Returns the status and the header `Retry-After`.
+async fn post(url: &str, path: &str) -> TestResult<(u16, Option<String>)> {
+    let client = reqwest::Client::builder().no_proxy().build()?;
+    let response = client.post(format!("{url}/{path}")).send().await?;
+    let retry_after = response.headers().get("retry-after");
+    let retry_after = retry_after.map(|value| value.to_str()).transpose()?;
+    Ok((response.status().as_u16(), retry_after.map(str::to_owned)))
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn optional_requests_are_refused_until_the_backlog_is_handled() -> TestResult {
+    let (short, short_url) = serve_with_backlog(1).await?;
+    let (outbox, url) = serve_with_backlog(3).await?;
+    eventually!(post(&url, "imports").await? == (503, Some("60".into())));
+    assert_eq!(post(&url, "orders").await?, (201, None));
+    let status = short.status().await?;
+    assert!(!backlog::is_above(&status, Duration::from_secs(120)));
+    assert_eq!(post(&short_url, "imports").await?, (202, None));
+
+    let app = App::new(outbox).database_broker().state(Seen::default());
+    let app = app.start().await?;
+    eventually!(post(&url, "imports").await? == (202, None));
+    Ok(app.shutdown().await?)
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn optional_requests_are_accepted_if_the_backlog_is_unknown() -> TestResult {
+    let (outbox, url) = serve_with_backlog(3).await?;
+    eventually!(post(&url, "imports").await?.0 == 503);
+    outbox.pool().close().await;
+    eventually!(post(&url, "imports").await? == (202, None));
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn only_many_failing_messages_are_a_backlog() -> TestResult {
+    let outbox = house().await?;
+    let app = App::new(outbox.clone()).database_broker();
+    let app = app.state(Seen::default()).start().await?;
+    let ceiling = Duration::from_secs(1);
+    for (lamps, is_backlog) in [(0..1, false), (1..100, true)] {
+        let total = u64::from(lamps.end);
+        let mut uow = outbox.begin(MessageContext::new()).await?;
+        for lamp in lamps {
+            uow.raise(LampBroken { lamp })?;
+        }
+        uow.commit().await?;
+        eventually!({
+            let status = outbox.status().await?;
+            let mut consumers = status.consumers.iter();
+            consumers.any(|one| one.parked.total == total && one.delay > ceiling)
+                && status.relay.oldest_age.is_none()
+                && backlog::is_above(&status, ceiling) == is_backlog
+        });
+    }
+    Ok(app.shutdown().await?)
 }

@@ -1,6 +1,10 @@
-//! The listings of the chapter on external calls.
+//! The listings of the pages on external calls, mails and retries.
 
-use std::io;
+#[path = "external_calls/mails.rs"]
+mod mails;
+#[path = "external_calls/retries.rs"]
+mod retries;
+
 use std::sync::{Arc, Mutex};
 
 use book_listings::postgres;
@@ -87,27 +91,63 @@ async fn debited(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, Postgres>) -> Resu
     Ok(())
 }
 
-#[derive(Clone, Default)]
-struct Mailer(Arc<Mutex<Vec<(String, String)>>>);
+#[domain_event(version = 1)]
+struct Declined {
+    order_id: i64,
+}
 
-impl Mailer {
-    async fn send(&self, id: &str, text: String) -> io::Result<()> {
-        self.0.lock().unwrap().push((id.to_owned(), text));
-        Ok(())
+impl Bank {
+    async fn charge_card(&self, key: &str, cents: i64) -> Result<Outcome, CallError> {
+        match cents {
+            1_000.. => Ok(Outcome::Declined),
+            _ => self.charge(key, cents).await.map(Outcome::Charged),
+        }
     }
 }
 
-// ANCHOR: mail
-#[external_call(name = "mail.receipt", on_unknown = repeat, handler(key = "{event.order_id}"))]
-async fn mail(event: &Paid, call: &Call, mailer: State<Mailer>) -> Result<(), CallError> {
-    let text = format!("Order {} is paid.", event.order_id);
-    let sent = mailer.send(call.key(), text).await;
-    sent.map_err(|error| match error.kind() {
-        io::ErrorKind::InvalidInput => CallError::permanent(error), // the address was rejected
-        _ => CallError::unknown(error),
-    })
+// ANCHOR: declined
+#[derive(serde::Serialize, serde::Deserialize)]
+enum Outcome {
+    Charged(i64),
+    Declined,
 }
-// ANCHOR_END: mail
+
+#[external_call(name = "payment.card", on_unknown = retry(within = "24h"))]
+async fn pay(event: &Ordered, call: &Call, bank: State<Bank>) -> Result<Outcome, CallError> {
+    bank.charge_card(call.key(), event.cents).await
+}
+
+#[idempotent_handler(consumer = "cards", key = "{event.order_id}:charge", after = pay)]
+async fn record_outcome(
+    event: Envelope<Ordered>,
+    uow: &mut UnitOfWork<'_, Postgres>,
+    Answer(outcome): Answer<Outcome>,
+) -> Result<()> {
+    let order_id = event.order_id;
+    match outcome {
+        Outcome::Charged(receipt) => uow.raise(Paid { order_id, receipt }),
+        Outcome::Declined => uow.raise(Declined { order_id }),
+    }
+}
+// ANCHOR_END: declined
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_declined_card_is_an_answer() -> TestResult {
+    let bank = Bank::default();
+    let app = App::new(Outbox::new("shop", postgres("external_calls", "").await));
+    let app = app.state(bank.clone());
+    let app = TestApp::start(app.select_consumers(|name| name == "cards")).await?;
+    for (order_id, cents) in [(1, 5), (2, 5_000), (1, 5), (2, 5_000)] {
+        app.deliver(&envelope(Ordered { order_id, cents })).await?;
+    }
+    app.handle_all().await?;
+    let paid = app.published::<Paid>()?;
+    let declined = app.published::<Declined>()?;
+    assert_eq!((bank.charges(), paid.len(), declined.len()), (1, 1, 1));
+    assert_eq!((paid[0].order_id, declined[0].order_id), (1, 2));
+    Ok(())
+}
 
 async fn start(pool: PgPool, bank: &Bank) -> TestResult<TestApp<Postgres>> {
     let app = App::new(Outbox::new("shop", pool)).state(bank.clone());
@@ -130,27 +170,17 @@ async fn a_crash_charges_no_order_twice(pool: PgPool) -> TestResult {
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn a_debit_and_a_mail_are_sent() -> TestResult {
-    let (bank, mailer) = (Bank::default(), Mailer::default());
-    let app = App::new(Outbox::new("shop", postgres("external_calls", "").await))
-        .state(bank.clone())
-        .state(mailer.clone());
-    let app =
-        TestApp::start(app.select_consumers(|name| name == "debit" || name == "mail.receipt"))
-            .await?;
+async fn a_crash_repeats_no_debit() -> TestResult {
+    let bank = Bank::default();
+    let app = App::new(Outbox::new("shop", postgres("external_calls", "").await));
+    let app = app.state(bank.clone());
+    let app = TestApp::start(app.select_consumers(|name| name == "debit")).await?;
     for crash in crashes() {
         let order_id = crash.step().into();
         app.deliver_with_crash(&envelope(Ordered { order_id, cents: 5 }), &crash)
             .await?;
         assert_eq!(bank.charges(), order_id);
     }
-    app.deliver(&envelope(Paid {
-        order_id: 1,
-        receipt: 1,
-    }))
-    .await?;
-    app.handle_all().await?;
-    assert_eq!(mailer.0.lock().unwrap().len(), 1);
     Ok(())
 }
 
@@ -181,12 +211,10 @@ async fn an_operator_settles_a_call() -> TestResult {
     Ok(())
 }
 
-// ANCHOR: rate
 #[external_call(name = "payment.collect", on_unknown = retry(within = "24h"), rate_limit = "10/s")]
 async fn collect(event: &Ordered, call: &Call, bank: State<Bank>) -> Result<i64, CallError> {
     bank.charge(call.key(), event.cents).await
 }
-// ANCHOR_END: rate
 
 // ANCHOR: failure
 #[domain_event(version = 1)]

@@ -14,7 +14,7 @@ const DAY: Duration = Duration::from_secs(24 * 3600);
 // ANCHOR: declare
 use outbox_runtime::recurring::{Cron, Missed};
 
-#[domain_event(version = 1)]
+#[domain_event(version = 1, name = "billing.day-ended")]
 pub struct DayEnded {}
 
 fn app(outbox: Outbox<Postgres>) -> anyhow::Result<App<Postgres>> {
@@ -24,7 +24,7 @@ fn app(outbox: Outbox<Postgres>) -> anyhow::Result<App<Postgres>> {
 // ANCHOR_END: declare
 
 // ANCHOR: job
-#[domain_event(version = 1)]
+#[domain_event(version = 1, name = "billing.renewal-due")]
 pub struct RenewalDue {
     pub subscription: i64,
     pub day: String,
@@ -47,6 +47,7 @@ async fn start_renewals(
 }
 // ANCHOR_END: job
 
+// ANCHOR: item
 #[idempotent_handler(consumer = "renewals.renew", key = "{event.subscription}:{event.day}")]
 async fn renew(event: Envelope<RenewalDue>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     sqlx::query("UPDATE subscriptions SET renews_on = renews_on + 7 WHERE id = $1")
@@ -55,9 +56,19 @@ async fn renew(event: Envelope<RenewalDue>, uow: &mut UnitOfWork<'_, Postgres>) 
         .await?;
     Ok(())
 }
+// ANCHOR_END: item
+
+// ANCHOR: spread
+fn raise_slowly(uow: &mut UnitOfWork<'_, Postgres>, events: Vec<RenewalDue>) -> Result<()> {
+    for (index, event) in (0..).zip(events) {
+        uow.raise_after(event, Duration::from_millis(10 * index))?; // 100 in each second
+    }
+    Ok(())
+}
+// ANCHOR_END: spread
 
 // ANCHOR: report
-#[domain_event(version = 1, key = "{customer}")]
+#[domain_event(version = 1, name = "billing.report-due", key = "{customer}")]
 pub struct ReportDue {
     pub customer: i64,
 }
@@ -69,6 +80,11 @@ async fn subscribe(
 ) -> anyhow::Result<()> {
     let weekly = Cron::new("0 8 * * MON", zone)?;
     Ok(uow.raise_every(ReportDue { customer }, weekly).await?)
+}
+
+async fn unsubscribe(uow: &mut UnitOfWork<'_, Postgres>, customer: i64) -> Result<()> {
+    uow.cancel_recurring(&ReportDue { customer }).await?;
+    Ok(())
 }
 // ANCHOR_END: report
 
@@ -98,11 +114,36 @@ async fn each_week_renews_each_subscription_once() -> TestResult {
 
     let mut uow = outbox.begin(MessageContext::new()).await?;
     subscribe(&mut uow, 1, "Asia/Tokyo").await?;
+    subscribe(&mut uow, 2, "Asia/Tokyo").await?;
+    uow.commit().await?;
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    unsubscribe(&mut uow, 2).await?;
     uow.commit().await?;
     app.advance(7 * DAY).await?;
-    assert_eq!(app.published::<ReportDue>()?.len(), 1);
+    let reports = app.published::<ReportDue>()?;
+    assert_eq!((reports.len(), reports[0].customer), (1, 1));
     let next = sqlx::query_scalar("SELECT renews_on::text FROM subscriptions");
     let next: Vec<String> = next.fetch_all(outbox.pool()).await?;
     assert_eq!(next, ["2027-04-11"; 2]);
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn spread_events_are_all_raised() -> TestResult {
+    let outbox = outbox().await?;
+    let table = "CREATE TABLE subscriptions (id BIGINT, renews_on DATE)";
+    sqlx::raw_sql(table).execute(outbox.pool()).await?;
+    let app = crate::start(&outbox, "renewals.").await?;
+    let events = [7, 8, 9].map(|subscription| RenewalDue {
+        subscription,
+        day: "2027-03-28".to_owned(),
+    });
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    raise_slowly(&mut uow, events.into())?;
+    uow.commit().await?;
+    app.advance(Duration::from_secs(1)).await?;
+    app.handle_all().await?;
+    assert_eq!(app.published::<RenewalDue>()?.len(), 3);
     Ok(())
 }

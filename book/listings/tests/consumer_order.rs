@@ -39,6 +39,7 @@ pub struct Charge {
     root: AggregateRoot,
 }
 
+// ANCHOR: one_consumer
 #[idempotent_handler(consumer = "payment.bookings", key = "{event.booking_id}:charge:v1")]
 async fn charge(event: Envelope<RoomBooked>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     uow.get::<Card>(&event.guest_id).await?; // fails if the guest has no card yet
@@ -61,6 +62,7 @@ async fn refund(
     charge.cents = 0;
     uow.save(&mut charge).await
 }
+// ANCHOR_END: one_consumer
 
 /// The same handlers with two consumer names, which is wrong.
 mod with_two_names {

@@ -3,6 +3,7 @@
 use book_listings::postgres;
 use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
+use outbox_runtime::testing::{TestApp, envelope};
 use outbox_test_support::eventually;
 use sqlx::Postgres;
 
@@ -106,7 +107,7 @@ pub struct Reservation {
     root: AggregateRoot,
 }
 
-/// Works on SQLite and on PostgreSQL.
+// ANCHOR: generic
 #[idempotent_handler(consumer = "inventory.book-reservation", key = "{message_id}")]
 async fn book_reservation<DB: Stores<Reservation>>(
     event: Envelope<StockReserved>,
@@ -120,6 +121,7 @@ async fn book_reservation<DB: Stores<Reservation>>(
     };
     uow.add(&mut reservation).await
 }
+// ANCHOR_END: generic
 
 #[domain_event(version = 1, name = "delivery.arrived")]
 pub struct DeliveryArrivedV1 {
@@ -132,6 +134,7 @@ pub struct DeliveryArrived {
     quantity: i64,
 }
 
+// ANCHOR: versions
 /// Version 1 has no quantity, because a delivery was always ten pieces.
 #[idempotent_handler(consumer = "inventory.fill-shelf", key = "{message_id}", versions = 1..=1)]
 async fn fill_shelf_v1(
@@ -148,12 +151,51 @@ async fn fill_shelf(
 ) -> Result<(), Error> {
     fill(uow, &event.sku, event.quantity).await
 }
+// ANCHOR_END: versions
 
 async fn fill(uow: &mut UnitOfWork<'_, Postgres>, sku: &Sku, pieces: i64) -> Result<(), Error> {
     let mut stock = uow.get::<Stock>(sku).await?;
     stock.available += pieces;
     uow.save(&mut stock).await
 }
+
+impl Stock {
+    fn add(&mut self, quantity: i64) {
+        self.available += quantity;
+    }
+}
+
+#[domain_event(version = 1)]
+pub struct GoodsReceived {
+    delivery_id: i64,
+    sku: Sku,
+    quantity: i64,
+}
+
+// ANCHOR: first
+#[idempotent_handler(
+    consumer = "inventory.receive",
+    key = "{event.delivery_id}:{event.sku}"
+)]
+async fn receive(event: &GoodsReceived, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+    let mut stock = uow.get::<Stock>(&event.sku).await?;
+    stock.add(event.quantity);
+    uow.save(&mut stock).await
+}
+// ANCHOR_END: first
+
+#[domain_event(version = 1)]
+pub struct ItemReturned {
+    sku: Sku,
+}
+
+// ANCHOR: timeout
+#[idempotent_handler(consumer = "inventory.restock", key = "{message_id}", timeout = "30s")]
+async fn restock(event: &ItemReturned, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+    let add_one = |stock: &mut Stock| stock.add(1);
+    uow.update(&event.sku, add_one).await
+}
+// ANCHOR_END: timeout
 
 const TABLES: &str = "
     CREATE TABLE stock (sku TEXT PRIMARY KEY, available BIGINT NOT NULL, version BIGINT NOT NULL);
@@ -223,6 +265,34 @@ async fn each_handler_has_its_effect_once() -> Result<(), Box<dyn std::error::Er
             .fetch_all(&pool)
             .await?;
     assert_eq!(booked, [2, 3].map(|pieces| ("order-1".to_owned(), pieces)));
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn deliveries_and_returns_count_once() -> Result<(), Box<dyn std::error::Error>> {
+    let pool = postgres("idempotent_handler", TABLES).await;
+    sqlx::raw_sql("INSERT INTO stock VALUES ('desk', 0, 1), ('lamp', 0, 1)")
+        .execute(&pool)
+        .await?;
+    let app = App::new(Outbox::new("inventory", pool.clone())).state(Limits { per_order: 10 });
+    let app = TestApp::start(app).await?;
+    let sku = |name: &str| Sku::from(name.to_owned());
+    for (delivery_id, name) in [(1, "lamp"), (1, "lamp"), (1, "desk"), (2, "lamp")] {
+        let received = GoodsReceived {
+            delivery_id,
+            sku: sku(name),
+            quantity: 10,
+        };
+        app.deliver(&envelope(received)).await?;
+    }
+    let [first, second] = [(); 2].map(|()| envelope(ItemReturned { sku: sku("desk") }));
+    for returned in [&first, &first, &second] {
+        app.deliver(returned).await?;
+    }
+    app.handle_all().await?;
+    let available = sqlx::query_scalar::<_, i64>("SELECT available FROM stock ORDER BY sku");
+    assert_eq!(available.fetch_all(&pool).await?, [12, 20]);
     Ok(())
 }
 

@@ -30,6 +30,9 @@ events! {
     PaymentDeclined { order }
     ShipmentWanted { order }
     Shipped { order }
+    SeatHeld { seat }
+    SeatPaid { seat }
+    SeatRefundWanted { seat }
     InvoiceSent { invoice }
     ReminderWanted { invoice, number }
 }
@@ -99,6 +102,47 @@ fn a_paid_order_is_either_shipped_or_refunded() {
     }
 }
 // ANCHOR_END: test
+
+#[saga(id = i64, events(SeatRefundWanted))]
+struct Hold {
+    has_expired: bool,
+}
+
+// ANCHOR: after_end
+#[saga(consumer = "seats.hold", correlate = seat)]
+impl Hold {
+    fn held(_: &SeatHeld, saga: &mut SagaContext<Self>) -> Self {
+        saga.schedule(Self::EXPIRED, DEADLINE);
+        Self { has_expired: false }
+    }
+
+    fn paid(&mut self, _: &SeatPaid, _: &mut SagaContext<Self>) -> Next {
+        Next::Complete
+    }
+
+    #[timeout]
+    fn expired(&mut self, _: &mut SagaContext<Self>) -> Next {
+        self.has_expired = true;
+        Next::Complete
+    }
+
+    #[after_end]
+    fn paid_too_late(&mut self, _: &SeatPaid, saga: &mut SagaContext<Self>) {
+        if self.has_expired {
+            saga.raise(SeatRefundWanted { seat: saga.id() });
+        }
+    }
+}
+// ANCHOR_END: after_end
+
+#[test]
+fn only_a_late_payment_is_refunded() {
+    let (mut test, seat) = (SagaTest::<Hold>::new(), 4);
+    test.deliver(SeatHeld { seat });
+    let ends = test.in_any_order([arrives(SeatPaid { seat }), passes(DEADLINE)]);
+    assert_eq!(ends[0].raised(), []);
+    assert_eq!(ends[1].raised(), [event(SeatRefundWanted { seat })]);
+}
 
 const WEEK: Duration = Duration::from_secs(7 * 24 * 3600);
 

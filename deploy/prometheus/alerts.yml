@@ -334,7 +334,7 @@ groups:
         annotations:
           summary: '{{ $labels.service }}: parked messages wait for an instance'
           description: 'Run `outbox messages list --state waiting,retrying --service {{ $labels.service }}`.'
-          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#upgrade-rolled-back'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#stalled-messages'
 
       - alert: OutboxConsumerMissing
         expr: max by (service) (outbox_status_findings{code="missing_consumer"}) > 0

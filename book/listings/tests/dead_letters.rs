@@ -1,16 +1,19 @@
 //! Listings of the chapter on dead letters.
 
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use book_listings::postgres_database;
+use book_listings::{postgres, postgres_database};
 use outbox_runtime::Message;
 use outbox_runtime::broker::{PublishError, Publisher};
 use outbox_runtime::dead_letters::{
     DeadLetterError, DeadLetters, Note, OperatorAction, ParkedFilter, ParkedId, ParkedState,
     Selection,
 };
+use outbox_runtime::external_calls::Settlement;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Keep, Retention};
+use outbox_runtime::testing::{TestApp, envelope};
 use outbox_test_support::eventually;
 use sqlx::Postgres;
 
@@ -208,4 +211,139 @@ fn discarded_messages_are_deleted_by_age() {
     let retention = Retention::for_age(30 * day).dead_letters(discarded);
     // ANCHOR_END: retention
     assert!(retention.check().is_ok());
+}
+
+#[domain_event(name = "shop.order-placed", version = 1)]
+struct OrderPlaced {
+    order_id: i64,
+    cents: i64,
+}
+
+#[domain_event(name = "shop.order-paid", version = 1)]
+struct OrderPaid {
+    order_id: i64,
+    receipt: i64,
+}
+
+#[aggregate(table = "orders")]
+struct Order {
+    id: i64,
+    is_cancelled: bool,
+    root: AggregateRoot,
+}
+
+impl Order {
+    fn cancel_if_open(&mut self) {
+        self.is_cancelled = true;
+    }
+}
+
+/// Stands for a provider, which rejects 0 cents and does not answer for 13. It has the keys of its charges.
+#[derive(Clone, Default)]
+struct Bank(Arc<Mutex<Vec<String>>>);
+
+impl Bank {
+    async fn charge(&self, key: &str, cents: i64) -> Result<i64, CallError> {
+        match cents {
+            0 => Err(CallError::permanent("status 422")),
+            13 => Err(CallError::unknown("status 500")),
+            _ => {
+                self.0.lock().unwrap().push(key.to_owned());
+                Ok(cents)
+            }
+        }
+    }
+}
+
+// ANCHOR: failure
+#[external_call(name = "payment.charge", on_unknown = operator)]
+async fn charge(event: &OrderPlaced, call: &Call, bank: State<Bank>) -> Result<i64, CallError> {
+    bank.charge(call.key(), event.cents).await // returns the number of the receipt
+}
+
+// This handler runs after `charge`, and receives its answer.
+#[idempotent_handler(
+    consumer = "payment",
+    key = "{event.order_id}",
+    after = charge,
+    final_failure = payment_failed
+)]
+async fn charged(
+    event: Envelope<OrderPlaced>,
+    uow: &mut UnitOfWork<'_, Postgres>,
+    Answer(receipt): Answer<i64>,
+) -> Result<()> {
+    let order_id = event.order_id;
+    uow.raise(OrderPaid { order_id, receipt })
+}
+
+#[domain_event(name = "shop.payment-failed", version = 1)]
+struct PaymentFailed {
+    order_id: i64,
+}
+
+fn payment_failed(event: Envelope<OrderPlaced>) -> PaymentFailed {
+    let order_id = event.order_id;
+    PaymentFailed { order_id }
+}
+
+#[idempotent_handler(consumer = "cancellation", key = "{event.order_id}")]
+async fn cancel(event: Envelope<PaymentFailed>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+    let mut order = uow.get::<Order>(&event.order_id).await?;
+    order.cancel_if_open();
+    uow.save(&mut order).await
+}
+// ANCHOR_END: failure
+
+// ANCHOR: requeue
+async fn requeue_payments(outbox: &Outbox<Postgres>) -> Result<u64, DeadLetterError> {
+    let payments = ParkedFilter::new().consumer("payment"); // only dead letters
+    let note = Note::new("ada", "fixed in 1.4")?;
+    let run = outbox.dead_letters().requeue(payments, note);
+    Ok(run.finish().await?.done)
+}
+// ANCHOR_END: requeue
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn only_a_payment_without_an_effect_cancels_its_order() -> TestResult {
+    let orders = "CREATE TABLE orders (id bigint PRIMARY KEY, version bigint NOT NULL, is_cancelled boolean NOT NULL);
+        INSERT INTO orders SELECT id, 1, false FROM generate_series(1, 3) id";
+    let (pool, bank) = (postgres("dead_letters", orders).await, Bank::default());
+    let app =
+        TestApp::start(App::new(Outbox::new("shop", pool.clone())).state(bank.clone())).await?;
+    let cancelled = async || {
+        let ids = sqlx::query_scalar::<_, i64>("SELECT id FROM orders WHERE is_cancelled");
+        ids.fetch_all(&pool).await
+    };
+    let place = |order_id, cents| envelope(OrderPlaced { order_id, cents });
+
+    // The key of the failed message counts as handled, so the second try of order 1 charges nothing.
+    for (order_id, cents) in [(1, 0), (2, 500), (2, 500), (1, 700)] {
+        app.deliver(&place(order_id, cents)).await?;
+        app.handle_all().await?;
+    }
+    assert_eq!(cancelled().await?, [1]);
+    assert_eq!(bank.0.lock().unwrap().len(), 1);
+
+    // After an unknown result, an operator decides, and a requeue does not help.
+    app.deliver(&place(3, 13)).await?;
+    assert!(app.handle_all().await.is_err());
+    assert_eq!(requeue_payments(app.outbox()).await?, 1);
+    assert!(app.handle_all().await.is_err());
+    let calls = app.outbox().external_calls();
+    let unknown = calls.list(None, 10).await?;
+    assert_eq!(unknown.len(), 1);
+    let note = Note::new("ada", "found at the bank")?;
+    calls
+        .settle(unknown[0].id, &Settlement::happened(&4711)?, note)
+        .await?;
+    app.handle_all().await?;
+
+    let paid = app.published::<OrderPaid>()?;
+    let paid = Vec::from_iter(paid.iter().map(|one| (one.order_id, one.receipt)));
+    assert_eq!(paid, [(2, 500), (3, 4711)]);
+    assert_eq!(app.published::<PaymentFailed>()?.len(), 1);
+    assert_eq!(cancelled().await?, [1]);
+    Ok(())
 }

@@ -242,8 +242,15 @@ async fn the_pool_has_the_chosen_size() -> Result<(), sqlx::Error> {
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn a_process_without_an_app_announces_its_handlers() -> Result<(), Error> {
-    let outbox = Outbox::new("house", postgres("running", "").await);
+async fn a_process_without_an_app_announces_its_handlers() -> TestResult {
+    let outbox = house().await?;
+    let old_worker = App::new(outbox.clone())
+        .database_broker()
+        .select_consumers(|name| name == "house.count-lamps")
+        .state(Seen::default());
+    let old_worker = old_worker.start().await?;
+    eventually!(old_worker.counts().consumers.handled == 1);
+    assert_eq!(outbox.status().await?.consumers.len(), 1);
     // ANCHOR: announce
     outbox.migrate().await?;
     outbox.announce_handlers(|_| true).await?; // `true` selects each consumer
@@ -251,7 +258,7 @@ async fn a_process_without_an_app_announces_its_handlers() -> Result<(), Error> 
     let consumers = outbox.status().await?.consumers;
     let names = Vec::from_iter(consumers.iter().map(|consumer| consumer.name.as_str()));
     assert_eq!(names, ["house.count-lamps", "house.repair-lamps"]);
-    Ok(())
+    Ok(old_worker.shutdown().await?)
 }
 
 #[domain_event(version = 1)]

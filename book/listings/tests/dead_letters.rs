@@ -38,6 +38,8 @@ type TestResult = Result<(), Box<dyn std::error::Error>>;
 /// A house with three dead letters, and no relay that runs any more.
 async fn house() -> Result<Outbox<Postgres>, Box<dyn std::error::Error>> {
     let pool = postgres_database().await;
+    // Each app checks the tables of all aggregates of the program.
+    sqlx::raw_sql(ORDERS).execute(&pool).await?;
     let outbox = Outbox::builder("house", pool).schema("messaging").build()?;
     outbox.migrate().await?;
     for on in [true, false, true] {
@@ -225,6 +227,10 @@ struct OrderPaid {
     receipt: i64,
 }
 
+const ORDERS: &str = "
+    CREATE TABLE orders (id bigint PRIMARY KEY, version bigint NOT NULL, is_cancelled boolean NOT NULL);
+    INSERT INTO orders SELECT id, 1, false FROM generate_series(1, 3) id";
+
 #[aggregate(table = "orders")]
 struct Order {
     id: i64,
@@ -307,9 +313,7 @@ async fn requeue_payments(outbox: &Outbox<Postgres>) -> Result<u64, DeadLetterEr
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn only_a_payment_without_an_effect_cancels_its_order() -> TestResult {
-    let orders = "CREATE TABLE orders (id bigint PRIMARY KEY, version bigint NOT NULL, is_cancelled boolean NOT NULL);
-        INSERT INTO orders SELECT id, 1, false FROM generate_series(1, 3) id";
-    let (pool, bank) = (postgres("dead_letters", orders).await, Bank::default());
+    let (pool, bank) = (postgres("dead_letters", ORDERS).await, Bank::default());
     let app =
         TestApp::start(App::new(Outbox::new("shop", pool.clone())).state(bank.clone())).await?;
     let cancelled = async || {

@@ -339,7 +339,7 @@ async fn a_crash_repeats_no_mail(pool: PgPool) -> anyhow::Result<()> {
 }
 // ANCHOR_END: crash
 
-mod explored {
+mod slow {
     use super::*;
 
     #[ignore = "needs PostgreSQL"]

@@ -2,6 +2,10 @@
 
 extern crate self as shop;
 
+use std::time::Duration;
+
+use outbox_runtime::prelude::*;
+
 const TABLES: &str = include_str!("../sql/imports.sql");
 
 pub mod db {
@@ -126,23 +130,26 @@ pub mod import {
 }
 
 // ANCHOR: app
-use std::time::Duration;
-
 use outbox_runtime::backoff::Backoff;
 use outbox_runtime::inbox::ConsumerOptions;
-use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 
-pub fn app(outbox: &db::Outbox) -> anyhow::Result<App<sqlx::Postgres>> {
+fn with_imports(app: App<sqlx::Postgres>, outbox: &db::Outbox) -> App<sqlx::Postgres> {
     let backoff = Backoff::new(Duration::from_secs(60), Duration::from_secs(600));
     let three_attempts = RetryPolicy::new().max_attempts(3).backoff(backoff);
     let options = ConsumerOptions::default().retry_of("import", three_attempts);
-    Ok(App::new(outbox.clone())
-        .consumer_options(options)
+    app.consumer_options(options)
         .state(outbox.pool().clone())
-        .state(import::Catalogs("catalogs".into())))
+        .state(import::Catalogs("catalogs".into()))
 }
 // ANCHOR_END: app
+
+pub fn app(outbox: &db::Outbox) -> anyhow::Result<App<sqlx::Postgres>> {
+    let app = App::new(outbox.clone());
+    // ANCHOR: use_it
+    Ok(with_imports(app, outbox))
+    // ANCHOR_END: use_it
+}
 
 /// Lines with the word ANCHOR are not copied to the page. The reader's `#[sqlx::test]` runs the migration.
 mod test_of_the_page {

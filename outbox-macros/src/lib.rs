@@ -302,7 +302,7 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `sequence(of = "{event.device_id}", late = skip)` | Checks the order of the messages of each stream, see below. Needs the feature `sequences`. | no check |
 /// | `expires_after = "10m"` | Skips a message that is older, by the database's clock. Needs the feature `sequences`. | no limit |
 /// | `after = charge` | An [external call](macro@external_call) that is made first. Its `Answer` can be the third argument. | none |
-/// | `final_failure = failed` | A `fn(Envelope<Event>) -> OtherEvent`. When a message has failed for good, its event is raised, and the message is finished instead of dead. `failure_event = failed` raises the event only after a failure without an effect, and leaves the dead letter. | none |
+/// | `final_failure = failed` | A `fn(Envelope<Event>) -> OtherEvent`. When a message would become a dead letter, the returned event is raised, and the message is discarded. `failure_event = failed` raises the event only after a failure without an effect, and leaves the dead letter. | none |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
 /// Placeholders of the key: `{message_id}`, `{correlation_id}`, `{causation_id}`,

@@ -351,3 +351,49 @@ async fn only_a_payment_without_an_effect_cancels_its_order() -> TestResult {
     assert_eq!(cancelled().await?, [1]);
     Ok(())
 }
+
+#[domain_event(name = "shop.refund-requested", version = 1)]
+struct RefundRequested {
+    order_id: i64,
+    cents: i64,
+}
+
+#[domain_event(name = "shop.refund-accepted", version = 1)]
+struct RefundAccepted {
+    order_id: i64,
+}
+
+// ANCHOR: permanent
+#[idempotent_handler(consumer = "refunds", key = "{event.order_id}")]
+async fn accept_refund(
+    event: &RefundRequested,
+    uow: &mut UnitOfWork<'_, Postgres>,
+) -> Result<(), HandlerError> {
+    if event.cents <= 0 {
+        return Err(HandlerError::permanent("the amount must be positive")); // not retried
+    }
+    let order_id = event.order_id;
+    let raised = uow.raise(RefundAccepted { order_id });
+    raised.map_err(HandlerError::transient) // retried
+}
+// ANCHOR_END: permanent
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_permanent_error_is_not_retried() -> TestResult {
+    let outbox = Outbox::new("shop", postgres("permanent_error", ORDERS).await);
+    let app = TestApp::start(App::new(outbox).select_consumers(|name| name == "refunds")).await?;
+    let request = |order_id, cents| envelope(RefundRequested { order_id, cents });
+
+    app.deliver(&request(1, 500)).await?;
+    app.handle_all().await?;
+    app.deliver(&request(2, 0)).await?;
+    let error = app.handle_all().await.unwrap_err();
+    assert!(error.to_string().contains("the amount must be positive"));
+
+    let (dead_letters, filter) = (app.outbox().dead_letters(), ParkedFilter::new());
+    let dead = dead_letters.list(&filter, None, 10).await?.messages;
+    assert_eq!(Vec::from_iter(dead.iter().map(|one| one.attempts)), [1]);
+    assert_eq!(app.published::<RefundAccepted>()?.len(), 1);
+    Ok(())
+}

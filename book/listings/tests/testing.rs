@@ -6,13 +6,13 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use outbox_runtime::dead_letters::ParkedFilter;
+use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
+use outbox_runtime::retry::RetryPolicy;
 use outbox_runtime::testing::{TestApp, envelope, event, given, raised};
 use sqlx::{PgPool, Postgres};
 // ANCHOR_END: imports
 
-use outbox_runtime::inbox::ConsumerOptions;
-use outbox_runtime::retry::RetryPolicy;
 use outbox_runtime::testing::crashes;
 use time::{Date, Month};
 
@@ -35,6 +35,16 @@ struct InvoiceCancelled {
 
 #[domain_event(version = 1)]
 struct ReviewWanted {
+    order_id: i64,
+}
+
+#[domain_event(version = 1)]
+struct ReminderDue {
+    order_id: i64,
+}
+
+#[domain_event(version = 1)]
+struct ReminderFailed {
     order_id: i64,
 }
 
@@ -280,6 +290,46 @@ async fn a_mail_is_given_up_after_five_attempts(pool: PgPool) -> anyhow::Result<
     Ok(())
 }
 // ANCHOR_END: attempts
+
+// ANCHOR: final_failure
+#[external_call(
+    name = "mail.reminder",
+    on_unknown = repeat,
+    handler(key = "{event.order_id}", final_failure = reminder_failed)
+)]
+async fn send_reminder(
+    event: &ReminderDue,
+    call: &Call,
+    State(mailer): State<Mailer>,
+) -> Result<(), CallError> {
+    let text = format!("Please pay order {}.", event.order_id);
+    mailer.0.send(call.key(), text).await
+}
+
+fn reminder_failed(event: Envelope<ReminderDue>) -> ReminderFailed {
+    let order_id = event.order_id;
+    ReminderFailed { order_id }
+}
+
+#[ignore = "needs PostgreSQL"] // outside of the ANCHOR
+#[sqlx::test]
+async fn a_reminder_fails_after_five_attempts(pool: PgPool) -> anyhow::Result<()> {
+    let provider = FakeProvider::failing(u32::MAX);
+    let five = RetryPolicy::new().max_attempts(5);
+    let options = ConsumerOptions::default().retry_of("mail.reminder", five);
+    let app = TestApp::start(shop(pool, &provider).await?.consumer_options(options)).await?;
+
+    app.deliver(&envelope(ReminderDue { order_id: 1 })).await?;
+    let _ = app.handle_all().await; // at least three attempts
+    app.handle_all().await?; // the remaining attempts, and the failure event
+
+    assert_eq!(provider.requests(), 5);
+    assert_eq!(app.published::<ReminderFailed>()?.len(), 1);
+    let dead_letters = app.outbox().dead_letters();
+    assert_eq!(dead_letters.count(&ParkedFilter::new()).await?, 0);
+    Ok(())
+}
+// ANCHOR_END: final_failure
 
 // ANCHOR: review
 const DAY: Duration = Duration::from_secs(24 * 3600);

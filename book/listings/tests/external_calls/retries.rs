@@ -16,7 +16,7 @@ use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::retry::RetryPolicy;
 
 fn consumer_options() -> ConsumerOptions {
-    // Waits for up to 1, 2, 4 and 8 minutes. For a mail, never set it without `max_attempts`.
+    // The four retries wait for up to 1, 2, 4 and 8 minutes.
     let backoff = Backoff::new(Duration::from_secs(60), Duration::from_secs(600));
     let five_attempts = RetryPolicy::new().max_attempts(5).backoff(backoff);
     ConsumerOptions::default().retry_of("mail.receipt", five_attempts)

@@ -163,17 +163,13 @@ impl Feed {
 
     /// Queues a row of the outbox of `service`. Returns `false` if the subscription does not want it.
     pub(super) fn push(&self, row: LogRow, service: &Service) -> bool {
-        let wants = |event_type: &String| self.wanted.event_types.contains(event_type);
+        let wants = |name: &String| self.wanted.event_types.contains(name) && self.is_for_it(name);
         let is_behind = matches!(self.wanted.role, Role::Behind(..));
         let (message, decode_error) = match row.content {
-            LogContent::Message(message)
-                if wants(&message.metadata.event_type)
-                    && self.is_for_it(&message.metadata.event_type) =>
-            {
-                (message, None)
-            }
+            LogContent::Message(message) if wants(&message.metadata.event_type) => (message, None),
+            // The front may not even fetch the types of a backlog, so its cohort must report an invalid row.
             LogContent::Unreadable(unreadable)
-                if !is_behind && unreadable.event_type.as_ref().is_none_or(wants) =>
+                if unreadable.event_type.as_ref().map_or(!is_behind, wants) =>
             {
                 let reason = format!(
                     "row {} of the outbox of `{}`: {}",

@@ -37,10 +37,14 @@ const LIMITS: Limits = Limits {
     max_backoff: TIMEOUT,
     needs_content: true,
 };
-/// The memory of a cohort's reader. It is smaller, because there can be many, and each renewal discards it.
-const HELD_BY_COHORT: Memory = Memory {
-    messages: 2_500,
-    bytes: 16 << 20,
+/// A cohort's reader holds less, because there can be many, and each renewal discards it.
+const OF_COHORT: Limits = Limits {
+    held: Memory {
+        messages: 2_500,
+        bytes: 16 << 20,
+    },
+    read_size: 1_000,
+    ..LIMITS
 };
 /// The number of oldest events whose consumers are compared. Later events wait for these, so they must not count: a
 /// consumer whose backlog follows that of another one would look just as busy, while it stands still.
@@ -86,8 +90,8 @@ impl Reader {
     }
 
     fn new(source: Arc<Source>, key: ReaderKey, wake: Arc<Notify>) -> Self {
-        let held = key.1.as_ref().map_or(LIMITS.held, |_| HELD_BY_COHORT);
-        let context = Context::new(source.service.clone(), Limits { held, ..LIMITS }, None);
+        let limits = key.1.as_ref().map_or(LIMITS, |_| OF_COHORT);
+        let context = Context::new(source.service.clone(), limits, None);
         Self {
             log: LogReader::new(&context, "can't read new events"),
             awaited: context.service.signals.subscribe(Signal::Positions),
@@ -234,14 +238,8 @@ impl Reader {
 
     /// What the oldest events mean for each consumer, if they have waited long enough to be a backlog.
     fn find_backlog(&mut self) -> Option<Workloads> {
-        let inbox = self
-            .partitions
-            .values()
-            .next()?
-            .feed
-            .wanted
-            .inbox
-            .as_ref()?;
+        let any = self.partitions.values().next()?;
+        let inbox = any.feed.wanted.inbox.as_ref()?;
         // A cohort has few lanes, so a few long jobs of one member can already stop the others.
         let tolerated = self.key.1.as_ref().map_or(TOLERATED_EVENTS, |_| 0);
         let (held, window) = (self.held().messages, inbox.separate_after);
@@ -460,5 +458,20 @@ impl Drop for Reader {
         self.taking_over
             .iter()
             .for_each(|feed| feed.enter(Phase::Ended));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A partition is suspended when it holds half of the memory, and the last read can have been all for it. A read needs
+    /// room for an eighth of its size.
+    #[test]
+    fn one_busy_partition_leaves_room_for_a_read_of_the_others() {
+        for limits in [LIMITS, OF_COHORT] {
+            let (all, read) = (limits.held.messages, limits.read_size);
+            assert!(all / 2 + read + read / 8 <= all);
+        }
     }
 }

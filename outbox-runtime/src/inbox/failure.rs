@@ -80,6 +80,8 @@ pub(super) enum FailureCause {
     Ended,
     /// The message has crashed the process, so it is not retried, whatever the retry policy.
     Crash,
+    /// The call is suspected of a crash, and other suspects come first. Nothing was sent, so no limit of attempts ends it.
+    AfterSuspects,
 }
 
 impl FailureCause {
@@ -163,9 +165,9 @@ impl Failure {
     }
 
     /// The runtime has kept the user's code from running or finishing. A retry can succeed.
-    pub(super) fn of_runtime(reason: &'static str) -> Self {
+    pub(super) fn of_runtime(cause: FailureCause, reason: &'static str) -> Self {
         Self {
-            cause: FailureCause::Runtime,
+            cause,
             ..Self::of_handler(&HandlerError::transient(reason))
         }
     }

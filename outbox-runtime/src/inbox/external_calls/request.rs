@@ -19,7 +19,7 @@ use crate::handler::{
 };
 use crate::inbox::admission::Ticket;
 use crate::inbox::context::Context;
-use crate::inbox::failure::Failure;
+use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::handlers::Handler;
 use crate::service::LongRun;
 use crate::store::{CallRow, CallState, Error, TakenMessage};
@@ -206,7 +206,7 @@ impl FailedRequest {
     fn lost_claim() -> Self {
         let reason = "it was cancelled, because its claim could not be renewed, and another instance may repeat it";
         Self {
-            failure: Failure::of_runtime(reason),
+            failure: Failure::of_runtime(FailureCause::Runtime, reason),
             may_be_sent: true,
         }
     }

@@ -30,7 +30,7 @@ use crate::handler::{HandlerError, Lookup, OnUnknown};
 use crate::inbox::admission::{RunGuard, Ticket, Work};
 use crate::inbox::attempt::Attempts;
 use crate::inbox::context::Context;
-use crate::inbox::failure::Failure;
+use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::{KeyedMessage, key_of_parked};
 use crate::inbox::prechecks::Verdict;
@@ -38,7 +38,7 @@ use crate::service::WriteTransaction;
 use crate::store::{DueLane, Error, NewAnswer, TakenMessage};
 use crate::unit_of_work::retry;
 
-const AFTER_SUSPECTS: &str =
+const WAITS: &str =
     "it was running when a process ended, and waits for other messages that were running too";
 const WITHOUT_CALL: &str = "another release has started an external call for this message, but the handler of this \
                             release has no `after`; deploy a release with the call, or discard the message";
@@ -168,7 +168,8 @@ impl ExternalCalls {
                 Box::pin(self.claims.postpone(held)).await;
                 return Sent::Failed;
             }
-            Ok(guard) => guard.ok_or_else(|| Failure::of_runtime(AFTER_SUSPECTS)),
+            Ok(Some(guard)) => Ok(guard),
+            Ok(None) => Err(Failure::of_runtime(FailureCause::AfterSuspects, WAITS)),
             Err(error) => Err(error.into()),
         };
         let ended = CancellationToken::new();

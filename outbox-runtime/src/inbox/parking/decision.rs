@@ -54,6 +54,9 @@ impl EarlierAttempts {
     }
 }
 
+/// The pause before a suspected call asks for its turn again. Each question stores a failed attempt.
+const SUSPECT_DELAY: Duration = Duration::from_secs(15);
+
 /// What happens to a failed message while it is parked.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Verdict {
@@ -75,6 +78,7 @@ pub(super) fn verdict(
     let failing_for = taken.map_or(Duration::ZERO, |taken| taken.failing_for);
     let retry_after = match failure.cause {
         FailureCause::Ended | FailureCause::Crash => None,
+        FailureCause::AfterSuspects => Some(SUSPECT_DELAY),
         _ => policy.retry_after(is_permanent, attempt, failing_for, backoff),
     };
     let was_tried = taken.is_some_and(|taken| taken.failed_release.is_some());
@@ -185,6 +189,13 @@ mod tests {
     fn a_message_is_retried_until_its_attempts_are_used_up() {
         assert!(matches!(decide(&transient(), None), Verdict::RetryAfter(_)));
         assert_eq!(decide(&transient(), Some(&taken(1, None))), Verdict::Dead);
+    }
+
+    #[test]
+    fn a_call_that_waits_for_other_suspects_does_not_become_a_dead_letter() {
+        let waits = Failure::of_runtime(FailureCause::AfterSuspects, "waits");
+        let verdict = decide(&waits, Some(&taken(5, None)));
+        assert_eq!(verdict, Verdict::RetryAfter(SUSPECT_DELAY));
     }
 
     /// The times of the requests for a message whose results stay unknown, until it is dead.

@@ -12,7 +12,7 @@
 //! database. So a row is believed only if it is old and no instance lists the message as running, and its owner tries
 //! to delete it until that succeeds. `docs/decisions/crashes.md` has the alternatives.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -60,6 +60,9 @@ pub(crate) struct CrashWatch {
     suspects: Arc<Suspects>,
     /// The rows that this process may have written and has not deleted. They are no sign of a crash.
     own_rows: Mutex<HashSet<AttemptId>>,
+    /// The attempts that have found an earlier row, and must wait. They stay watched, even if their message is parked or
+    /// redelivered before its turn. A suspect has the time at which this instance has last renewed its row.
+    deferred: Mutex<HashMap<AttemptId, Option<Instant>>>,
 }
 
 /// The right to run the user's code. Each attempt, batch and request holds one. End it with [`CrashWatch::end`].
@@ -106,6 +109,7 @@ impl CrashWatch {
             expects_duplicates: AtomicBool::new(false),
             suspects: Suspects::new(context),
             own_rows: Mutex::default(),
+            deferred: Mutex::default(),
         }
     }
 
@@ -123,6 +127,15 @@ impl CrashWatch {
         self.attempts.load(Ordering::Relaxed) > 0 || self.watches_first_requests()
     }
 
+    /// Whether the attempts with a message are watched, so that it must not share a batch or a commit.
+    pub(crate) fn watches(&self, id: MessageId) -> bool {
+        self.is_watching() || self.is_deferred(id)
+    }
+
+    fn is_deferred(&self, id: MessageId) -> bool {
+        lock(&self.deferred).keys().any(|attempt| attempt.1 == id)
+    }
+
     /// Whether even the first requests of external calls are watched.
     pub(crate) fn watches_first_requests(&self) -> bool {
         self.suspects.has_repeated()
@@ -133,8 +146,8 @@ impl CrashWatch {
     }
 
     /// Counts the retry of a parked message. Returns whether it must be watched.
-    pub(crate) fn count_retry(&self) -> bool {
-        self.is_watching() || count_down(&self.retries)
+    pub(crate) fn count_retry(&self, id: MessageId) -> bool {
+        self.watches(id) || count_down(&self.retries)
     }
 
     /// Waits until no suspect runs alone.
@@ -146,15 +159,14 @@ impl CrashWatch {
         }
     }
 
-    /// Waits until a delivered message may run. Returns `None` as [`begin_watched`](Self::begin_watched) does, and the
-    /// next call must then have `was_deferred`.
+    /// Waits until a delivered message may run. Returns `None` as [`begin_watched`](Self::begin_watched) does.
     pub(crate) async fn begin_delivered(
         &self,
         consumer: &str,
         id: MessageId,
-        was_deferred: bool,
     ) -> Result<Option<RunGuard>, Error> {
-        if was_deferred || self.is_watching() && !Box::pin(self.is_redelivery(consumer, id)).await {
+        let is_new = async || !Box::pin(self.is_redelivery(consumer, id)).await;
+        if self.is_deferred(id) || self.is_watching() && is_new().await {
             return Box::pin(self.begin_watched((consumer.to_owned(), id), None)).await;
         }
         Ok(Some(self.begin_unwatched().await))
@@ -213,9 +225,15 @@ impl CrashWatch {
     ) -> Result<Option<RunGuard>, Error> {
         let (context, mut guard) = (&*self.context, self.begin_unwatched().await);
         let is_own = !lock(&self.own_rows).insert(attempt.clone());
-        let min_age = start_by.map_or(MIN_AGE.min(context.options.lease), |_| Duration::ZERO);
+        let renewed_at = lock(&self.deferred).insert(attempt.clone(), None).flatten();
+        let (asked_at, mut min_age) = (Instant::now(), MIN_AGE.min(context.options.lease));
+        // A row that this instance has just renewed is young, but no other instance can have believed it since.
+        if start_by.is_some() || renewed_at.is_some_and(|at| at.elapsed() < min_age) {
+            min_age = Duration::ZERO;
+        }
         let earlier = record(context, AttemptStep::Begin(min_age), &attempt).await?;
         if is_own || earlier == EarlierRow::None {
+            lock(&self.deferred).remove(&attempt);
             guard.watched = Some(attempt);
             return Ok(Some(guard));
         }
@@ -230,8 +248,10 @@ impl CrashWatch {
         }
         let start_by = start_by.unwrap_or_else(|| Instant::now() + DEFERRAL);
         let Some(suspect) = self.suspects.begin(&attempt, stored, start_by).await? else {
+            lock(&self.deferred).insert(attempt, Some(asked_at));
             return Ok(None);
         };
+        lock(&self.deferred).remove(&attempt);
         lock(&self.own_rows).insert(attempt.clone());
         let problems = self.report(&attempt, suspect.runs);
         Ok(Some(RunGuard {

@@ -49,8 +49,6 @@ pub(super) struct Pending {
     answer: Option<String>,
     /// Whether a shared commit has failed to park it.
     parks_alone: bool,
-    /// Whether it has found the row of an earlier attempt. It is then watched until it has run.
-    was_deferred: bool,
 }
 
 enum Outcome {
@@ -74,7 +72,6 @@ impl Pending {
             is_direct: false,
             answer: None,
             parks_alone: false,
-            was_deferred: false,
         };
         recipients.map(pending).collect()
     }
@@ -150,8 +147,7 @@ impl<'a> Dispatch<'a> {
                 continue;
             }
             let mut checked = None;
-            if let (&Recipient::Own(handler), Work::Ordinary, false) =
-                (&next.recipient, work, next.was_deferred)
+            if let (&Recipient::Own(handler), Work::Ordinary) = (&next.recipient, work)
                 && let Some(sharing) = self.sharing(|| Some(handler), next.earlier)
             {
                 permit = None;
@@ -208,7 +204,7 @@ impl<'a> Dispatch<'a> {
     ) -> Option<&'a Sharing> {
         let (sharing, received) = (self.attempts.sharing.as_deref()?, self.received);
         let (handler, metadata) = (handler()?, &received.message.metadata);
-        let is_watched = self.attempts.admission.crashes.is_watching();
+        let is_watched = self.attempts.admission.crashes.watches(metadata.message_id);
         let needs_care = !earlier.is_empty()
             || received.is_near_delivery_limit
             || is_watched
@@ -262,17 +258,13 @@ impl<'a> Dispatch<'a> {
         // A message near the delivery limit needs a guard too, because computing its key can crash.
         if ticket.may_run() || self.received.is_near_delivery_limit {
             let crashes = &attempts.admission.crashes;
-            let begin = crashes.begin_delivered(consumer, id, pending.was_deferred);
-            match begin.await {
+            match crashes.begin_delivered(consumer, id).await {
                 Ok(Some(guard)) => ticket.guard = Some(guard),
                 Ok(None) if self.received.is_near_delivery_limit => {
                     let without_key = MessageToPark::untried(consumer, None, message);
                     return self.park(without_key, None, *earlier).await;
                 }
-                Ok(None) => {
-                    pending.was_deferred = true;
-                    return Outcome::RepeatAfter(DEFERRAL);
-                }
+                Ok(None) => return Outcome::RepeatAfter(DEFERRAL),
                 Err(error) => return Outcome::NotParked(error_text::of_error(&error)),
             }
         }

@@ -149,7 +149,8 @@ impl Pipeline {
         let is_alone = received.decode_error.is_some()
             || received.is_near_delivery_limit
             || received.is_withdrawn();
-        if self.queues.is_empty() || is_alone || self.attempts.admission.crashes.is_watching() {
+        let id = received.message.metadata.message_id;
+        if self.queues.is_empty() || is_alone || self.attempts.admission.crashes.watches(id) {
             return None;
         }
         let next = received
@@ -217,11 +218,8 @@ impl Pipeline {
     /// urgent event would wait for 200 slow handlers. So only one of those messages queues at a time.
     async fn first_permit(&self, received: &ReceivedMessage) -> Option<Permit> {
         let (context, slots) = (&self.context, &self.attempts.admission.slots);
-        let is_behind = received
-            .audience
-            .as_deref()
-            .and_then(Audience::behind)
-            .is_some();
+        let audience = received.audience.as_deref();
+        let is_behind = audience.and_then(Audience::behind).is_some();
         let slow = received
             .handlers(context)
             .take_while(|_| is_behind)

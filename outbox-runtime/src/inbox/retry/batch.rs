@@ -75,13 +75,12 @@ impl LaneRetries {
 
     /// Returns `None` unless the message is untried, in the lane of its aggregate, and can be in a batch.
     fn batch_key(&self, lane: &DueLane, taken: &TakenMessage) -> Option<(Handler, String)> {
-        let message = &taken.message;
+        let (message, metadata) = (&taken.message, &taken.message.metadata);
         let is_untried = taken.attempts == 0 && taken.call_id.is_none();
-        let handler = self
-            .context
-            .handlers
-            .find(&lane.consumer, &message.metadata);
-        let handler = handler.filter(|_| is_untried && lane.lane == message.metadata.lane())?;
+        let is_watched = self.attempts.admission.crashes.watches(metadata.message_id);
+        let handler = self.context.handlers.find(&lane.consumer, metadata);
+        let can_join = is_untried && !is_watched && lane.lane == metadata.lane();
+        let handler = handler.filter(|_| can_join)?;
         Some((handler, self.attempts.batching.key(handler, message)?))
     }
 }

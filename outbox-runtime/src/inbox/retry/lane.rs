@@ -70,7 +70,7 @@ impl LaneRetries {
         rejoins: bool,
     ) -> Result<(), Error> {
         let (service, admission) = (&self.context.service, &self.attempts.admission);
-        let (mut conflicts, mut is_successor, mut was_deferred) = (0, false, false);
+        let (mut conflicts, mut is_successor) = (0, false);
         // Most lanes of a burst have one message.
         let mut is_last = lane.is_untried && lane_after(&lane.lane).is_none();
         loop {
@@ -79,10 +79,8 @@ impl LaneRetries {
             let Some(mut ticket) = ticket.filter(Ticket::may_run) else {
                 return Ok(());
             };
-            let take = self.take_guarded(&lane, &mut ticket, was_deferred);
-            let taken = service.unless_lost(RETRYING, take).await?;
-            was_deferred = taken.is_none();
-            let Some((transaction, taken)) = taken else {
+            let take = self.take_guarded(&lane, &mut ticket);
+            let Some((transaction, taken)) = service.unless_lost(RETRYING, take).await? else {
                 drop(ticket);
                 sleep(DEFERRAL).await;
                 continue;
@@ -233,22 +231,22 @@ impl LaneRetries {
     }
 
     /// Takes the first message out of a lane, and gives the ticket its guard. Returns `None` if the message must wait
-    /// because of an earlier attempt that has not ended. The next call must then have `is_watched`.
+    /// because of an earlier attempt that has not ended.
     async fn take_guarded(
         &self,
         lane: &DueLane,
         ticket: &mut Ticket<'_>,
-        mut is_watched: bool,
     ) -> Result<Option<(WriteTransaction, TakeResult)>, Error> {
         let crashes = &self.attempts.admission.crashes;
-        let mut guard = crashes.begin_unwatched().await;
+        let (mut guard, mut is_watched) = (crashes.begin_unwatched().await, false);
         loop {
             let mut transaction = self.context.connections.begin_checked().await?;
             let taken = self.take(&mut transaction, lane).await?;
             let attempt = match &taken {
                 TakeResult::Message(first) if self.runs_handler(lane, first) => {
-                    is_watched = is_watched || crashes.count_retry();
-                    is_watched.then(|| (lane.consumer.clone(), first.message.metadata.message_id))
+                    let id = first.message.metadata.message_id;
+                    is_watched = is_watched || crashes.count_retry(id);
+                    is_watched.then(|| (lane.consumer.clone(), id))
                 }
                 _ => None,
             };

@@ -6,6 +6,8 @@ use std::collections::BTreeSet;
 use std::future::pending;
 use std::sync::Mutex;
 
+use outbox_runtime::dead_letters::Note;
+use outbox_runtime::operations::Mode;
 use outbox_test_support::eventually;
 use outbox_tests::{on_database_servers, on_each_database, raise};
 use tokio::sync::Notify;
@@ -26,6 +28,8 @@ mod handlers {
     on_database_servers!(
         a_handler_that_another_worker_still_runs_is_not_suspected,
         a_suspect_that_waits_for_a_long_one_keeps_no_permit,
+        a_suspect_that_is_parked_while_it_waits_stays_watched,
+        a_waiting_suspect_does_not_wait_for_its_own_row,
     );
 }
 
@@ -213,31 +217,35 @@ async fn archive<DB: Backend>(_: Envelope<Archived>, _: &mut UnitOfWork<'_, DB>)
     Ok(())
 }
 
-/// A call and a handler were long suspects at the last crash. The worker has only one permit.
-async fn a_suspect_that_waits_for_a_long_one_keeps_no_permit<DB: TestDatabase>(
-    fixture: Fixture<DB>,
-) {
-    let suspect = |consumer: &str, event: &str| {
-        format!(
-            "INSERT INTO inbox_attempt (consumer, message_id, runs_alone, started_at) \
-             SELECT '{consumer}', message_id, -1, '2000-01-01' FROM outbox_message WHERE event_type = '{event}'"
-        )
-    };
-    let jobs = Jobs::new();
-    let gate = jobs.gate.write().await;
+const ARCHIVE_IS_FOUND: &str =
+    "SELECT count(*) FROM inbox_attempt WHERE consumer = 'long.archive' AND has_crashed";
+
+/// Marks the message of an event as a long suspect of the last crash.
+fn suspect(consumer: &str, event: &str) -> String {
+    format!(
+        "INSERT INTO inbox_attempt (consumer, message_id, runs_alone, started_at) \
+         SELECT '{consumer}', message_id, -1, '2000-01-01' FROM outbox_message WHERE event_type = '{event}'"
+    )
+}
+
+/// Starts a worker with one permit. A job runs there as a long suspect, and the handler `archive` waits for its end.
+async fn waiting_suspect<DB: TestDatabase>(
+    fixture: &Fixture<DB>,
+    jobs: &Arc<Jobs>,
+) -> RunningConsumer<DB> {
     let consumers = &["long.repeat", "long.archive", "long.quick"];
     let options = || {
         let options = with_claim(Duration::from_hours(1));
         options.lease(Duration::from_secs(1)).concurrency(1)
     };
-    let first = worker(process(&fixture, 10), consumers, &jobs, options());
+    let first = worker(process(fixture, 10), consumers, jobs, options());
     raise(&fixture.outbox, Wanted {}).await;
     eventually!(jobs.starts() == 1);
     first.stop().await.unwrap_err();
     fixture
         .run_sql(&suspect("@call long.repeat", "Wanted"))
         .await;
-    let _second = worker(process(&fixture, 10), consumers, &jobs, options());
+    let second = worker(process(fixture, 10), consumers, jobs, options());
     eventually!(jobs.starts() == 2);
 
     let mut transaction = fixture.pool.begin().await.unwrap();
@@ -248,13 +256,67 @@ async fn a_suspect_that_waits_for_a_long_one_keeps_no_permit<DB: TestDatabase>(
     let row = DB::run(&mut transaction, suspect("long.archive", "Archived"));
     row.await.unwrap();
     transaction.commit().await.unwrap();
-    let found =
-        "SELECT count(*) FROM inbox_attempt WHERE consumer = 'long.archive' AND has_crashed";
-    fixture.wait_for(found, 1).await;
+    fixture.wait_for(ARCHIVE_IS_FOUND, 1).await;
+    second
+}
+
+async fn a_suspect_that_waits_for_a_long_one_keeps_no_permit<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let jobs = Jobs::new();
+    let gate = jobs.gate.write().await;
+    let _worker = waiting_suspect(&fixture, &jobs).await;
     raise(&fixture.outbox, Quick {}).await;
     fixture.wait_for(HANDLED, 1).await;
     let handled = fixture.texts("SELECT consumer FROM inbox_message").await;
     assert_eq!(handled, ["long.quick"]);
     drop(gate);
     fixture.wait_for(HANDLED, 3).await;
+}
+
+/// Its turn comes when the worker watches no other attempt. An unwatched run would leave its row, and count no crash.
+async fn a_suspect_that_is_parked_while_it_waits_stays_watched<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let (jobs, outbox) = (Jobs::new(), &fixture.outbox);
+    let gate = jobs.gate.write().await;
+    let _worker = waiting_suspect(&fixture, &jobs).await;
+    let mode = || Mode::Apply(Note::new("test", "test").unwrap());
+    let paused = outbox.pause_consumer("long.archive", mode());
+    paused.await.unwrap();
+    let parked = "SELECT count(*) FROM outbox_parked WHERE consumer = 'long.archive'";
+    fixture.wait_for(parked, 1).await;
+    drop(gate);
+    fixture.wait_for(HANDLED, 1).await;
+    let rows = "SELECT count(*) FROM inbox_attempt";
+    fixture.wait_for(rows, 1).await;
+    let resumed = outbox.resume_consumer("long.archive", mode());
+    resumed.await.unwrap();
+    fixture.wait_for(HANDLED, 2).await;
+    raise(outbox, Quick {}).await;
+    fixture.wait_for(HANDLED, 3).await;
+    fixture.wait_for(rows, 0).await;
+}
+
+/// Each question of a waiting suspect renews its row, which keeps other instances away. Here, it could not ask again
+/// for ten seconds if its own instance took that row for the attempt of another one.
+async fn a_waiting_suspect_does_not_wait_for_its_own_row<DB: TestDatabase>(fixture: Fixture<DB>) {
+    raise(&fixture.outbox, Archived {}).await;
+    fixture.run_sql(&suspect("long.archive", "Archived")).await;
+    fixture.add_lease("consumer", Duration::ZERO).await;
+    let options = with_claim(Duration::from_hours(1)).lease(Duration::from_secs(10));
+    let _worker = worker(
+        process(&fixture, 10),
+        &["long.archive"],
+        &Jobs::new(),
+        options,
+    );
+    let renewal = "SELECT CAST(started_at AS char(40)) FROM inbox_attempt WHERE has_crashed";
+    let mut renewals = BTreeSet::new();
+    // It begins after two leases, so the ten seconds would allow three renewals.
+    eventually!({
+        renewals.extend(fixture.texts(renewal).await);
+        renewals.len() > 4 || fixture.number(HANDLED).await > 0
+    });
+    assert_eq!(fixture.number(HANDLED).await, 0);
 }

@@ -28,7 +28,7 @@
 //! | `handlers/` | the handlers of this program, and the consumers of all programs |
 //! | `load.rs` | measures which consumers are busy, and which have a backlog |
 //! | `combined_step.rs` | lets tasks share a statement |
-//! | `source.rs` | answers all questions that depend on the kind of broker |
+//! | `source.rs` | tells the other parts what the kind of broker can do |
 //!
 //! To follow a message, read `pipeline/dispatch.rs` and `attempt/steps.rs`. To find out why one waits, read
 //! `admission/decision.rs`. Only `typed.rs` and the public entry points know the type of the database.

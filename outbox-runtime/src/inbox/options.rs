@@ -58,7 +58,7 @@ pub struct ConsumerOptions {
     pub(super) prefetch_bytes: usize,
     pub(super) backoff: Backoff,
     retry: RetryPolicy,
-    retry_of: BTreeMap<String, RetryPolicy>,
+    pub(super) retry_of: BTreeMap<String, RetryPolicy>,
     pub(super) poll_interval: Duration,
     pub(super) max_timeout_delay: Duration,
     /// Whether the broker confirms an event only after it is handled or parked, so that it has no backlog.
@@ -193,6 +193,8 @@ impl ConsumerOptions {
     }
 
     /// The retry policy of one consumer. Default: the policy of [`retry`](Self::retry).
+    ///
+    /// The start logs a warning if no program of the service has this consumer.
     #[must_use]
     pub fn retry_of(mut self, consumer: impl Into<String>, policy: RetryPolicy) -> Self {
         self.retry_of.insert(consumer.into(), policy);

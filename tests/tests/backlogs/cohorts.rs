@@ -92,15 +92,16 @@ async fn withdrawn_messages_wait_for_no_permit<DB: TestDatabase>(fixture: Fixtur
     instance.stop().await.unwrap();
 }
 
-/// The front does not need the row's type, because both of its consumers are behind.
+/// The front does not need the row's type, because both of its consumers are behind in all partitions.
 async fn an_invalid_row_in_a_backlog_is_one_dead_letter<DB: TestDatabase>(fixture: Fixture<DB>) {
     let mut shop = Shop::new(fixture);
     shop.options = shop.options.batch(1);
+    shop.accounts = 200;
     shop.paces.millis[1].store(50, SeqCst);
     shop.commit(3 * ROWS, 20).await;
     let instance = shop.start(&ALL);
     eventually!(shop.lacking(INVOICES).await == 0);
-    eventually!(shop.apart(IMPORTS).await > 0 && shop.apart(TOTALS).await > 0);
+    eventually!(shop.apart(IMPORTS).await + shop.apart(TOTALS).await == 2 * 16);
     let (lenient, time) = match DB::NAME {
         "SQLite" => ("", "9000000000000000"),
         "MySQL" => ("IGNORE", "'0000-00-00'"),
@@ -109,7 +110,6 @@ async fn an_invalid_row_in_a_backlog_is_one_dead_letter<DB: TestDatabase>(fixtur
     let writer = shop.writer.lock().unwrap().clone();
     let writer = writer.unwrap_or_else(|| shop.source.clone());
     let mut uow = writer.begin(MessageContext::new()).await.unwrap();
-    // It has the aggregate of rows of the backlog, and so their partition.
     let invalid = format!(
         "INSERT {lenient} INTO outbox_message (event_type, aggregate_type, aggregate_id, sequence, occurred_at, payload) \
          VALUES ('Imported', 'Account', '1', 1000000, {time}, '{{}}')"
@@ -117,7 +117,7 @@ async fn an_invalid_row_in_a_backlog_is_one_dead_letter<DB: TestDatabase>(fixtur
     let connection = uow.connection().await.unwrap();
     DB::run(connection, invalid).await.unwrap();
     uow.commit().await.unwrap();
-    shop.commit(ACCOUNTS, ACCOUNTS).await;
+    shop.commit(200, 20).await;
     eventually!(shop.lacking(INVOICES).await == 0);
     shop.finish().await;
     instance.stop().await.unwrap();

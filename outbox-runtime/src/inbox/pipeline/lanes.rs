@@ -28,8 +28,16 @@ type Key = ((String, String), Option<Arc<BTreeSet<String>>>);
 
 /// Identifies a message in a lane. A republished event has the id of the original but other consumers, so it also
 /// has its run. For the same reason, it has its audience.
+///
+/// It also has the token that withdraws it. A delivery of the next subscription must keep its own place in the lane.
+/// Otherwise, it would be skipped when the former subscription is withdrawn, and the later messages would overtake it.
 #[derive(PartialEq, Eq)]
-struct Identity(MessageId, Option<String>, Option<Arc<Audience>>);
+struct Identity(
+    MessageId,
+    Option<String>,
+    Option<Arc<Audience>>,
+    CancellationToken,
+);
 
 /// The open lanes. If a message is redelivered while it is in its lane, all its deliveries are acknowledged together.
 ///
@@ -44,8 +52,6 @@ pub(super) struct Lanes {
 
 struct Lane {
     current: Identity,
-    /// Withdraws the current message.
-    withdrawn: CancellationToken,
     arrival: Option<Arrival>,
     /// Redeliveries of the current message.
     redelivered: Vec<PendingAck>,
@@ -90,7 +96,8 @@ impl ReceivedMessage {
     fn identity(&self) -> Identity {
         let metadata = &self.message.metadata;
         let run = metadata.republish_run().map(str::to_owned);
-        Identity(metadata.message_id, run, self.audience.clone())
+        let (audience, withdrawn) = (self.audience.clone(), self.withdrawn.clone());
+        Identity(metadata.message_id, run, audience, withdrawn)
     }
 
     /// Whether the next subscription delivers it again, and all later messages of its lane too.
@@ -213,7 +220,6 @@ impl Lanes {
         }
         let lane = Lane {
             current: id,
-            withdrawn: withdrawn.clone(),
             arrival: received.arrival(),
             redelivered: Vec::new(),
             waiting: VecDeque::new(),
@@ -287,10 +293,7 @@ impl Lanes {
         let redelivered = std::mem::take(&mut lane.redelivered);
         let next = lane.waiting.pop_front();
         match &next {
-            Some(next) => {
-                (lane.current, lane.arrival) = (next.identity(), next.arrival());
-                lane.withdrawn.clone_from(&next.withdrawn);
-            }
+            Some(next) => (lane.current, lane.arrival) = (next.identity(), next.arrival()),
             None => drop(open.remove(key)),
         }
         (redelivered, next)
@@ -298,14 +301,14 @@ impl Lanes {
 }
 
 impl Lane {
-    /// Records a redelivery if the message is in this lane, and returns its deliveries. A withdrawn message does not
-    /// count, because it is skipped.
+    /// Records a redelivery if the message is in this lane, and returns its deliveries.
     fn redeliver(&mut self, id: &Identity, is_near_limit: bool) -> Option<&mut Vec<PendingAck>> {
-        if self.current == *id && !self.withdrawn.is_cancelled() {
+        if self.current == *id {
             return Some(&mut self.redelivered);
         }
-        let mut waiting = self.waiting.iter_mut();
-        let waiting = waiting.find(|one| one.identity() == *id && !one.is_withdrawn())?;
+        let mut all = self.waiting.iter_mut();
+        let waiting =
+            all.find(|one| one.message.metadata.message_id == id.0 && one.identity() == *id)?;
         waiting.is_near_delivery_limit |= is_near_limit;
         Some(&mut waiting.deliveries)
     }

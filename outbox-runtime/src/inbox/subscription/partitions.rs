@@ -154,8 +154,8 @@ impl<'a> Partitions<'a> {
         }
     }
 
-    /// Stops reading partitions that belong to another instance now. Their messages in progress are finished; the inbox
-    /// prevents a second effect.
+    /// Stops reading partitions that belong to another instance now. Their messages get some seconds to finish, and are
+    /// then withdrawn. The inbox prevents a second effect.
     pub(super) fn stop_reading(&mut self, is_lost: impl Fn(u16) -> bool) {
         self.owned.retain(|&partition, owned| {
             let lost = is_lost(partition);

@@ -1,4 +1,4 @@
-//! A worker that is added while the first one is busy.
+//! Partitions that change their reader while a worker is busy.
 
 use outbox_test_support::eventually;
 use outbox_tests::{on_database_servers, raise};
@@ -9,6 +9,7 @@ use super::*;
 on_database_servers!(
     an_added_worker_takes_jobs_that_the_first_one_has_prefetched,
     the_jobs_of_the_first_worker_do_not_use_up_the_permits_of_the_second,
+    a_worker_that_regains_its_lease_keeps_the_order_behind_a_job,
 );
 
 #[domain_event(version = 1)]
@@ -69,4 +70,54 @@ async fn the_jobs_of_the_first_worker_do_not_use_up_the_permits_of_the_second<DB
     fixture.wait_for(HANDLED, 60).await;
     drop(gate);
     fixture.wait_for(HANDLED, 84).await;
+}
+
+#[domain_event(version = 1)]
+struct Step {
+    number: usize,
+}
+
+/// A step that runs out of order counts as an overlap.
+#[idempotent_handler(consumer = "long.step", key = "{message_id}", timeout = "1h")]
+async fn step<DB: Backend>(
+    step: Envelope<Step>,
+    _: &mut UnitOfWork<'_, DB>,
+    jobs: State<Arc<Jobs>>,
+) -> Result<()> {
+    let is_early = step.number != jobs.starts();
+    jobs.overlaps.fetch_add(is_early.into(), SeqCst);
+    jobs.run().await.unwrap();
+    Ok(())
+}
+
+/// The former reader of a partition withdraws its messages after 5 s, when the next one has already received them again.
+async fn a_worker_that_regains_its_lease_keeps_the_order_behind_a_job<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let commit = async |number: usize| {
+        let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
+        let raised = uow.raise_for("Import", 1, number as i64 + 1, Step { number });
+        raised.unwrap();
+        uow.commit().await.unwrap();
+    };
+    let jobs = Jobs::new();
+    let gate = jobs.gate.write().await;
+    commit(0).await;
+    commit(1).await;
+    let mut timers = Timers::STOPPED;
+    timers.lease_margin = Duration::ZERO;
+    let options = options().timers(timers).lease(Duration::from_secs(3));
+    let _worker = worker(process(&fixture, 10), &["long.step"], &jobs, options);
+    eventually!(jobs.starts() == 1);
+
+    let mut outage = fixture.pool.begin().await.unwrap();
+    let lock = "SELECT 1 FROM outbox_lease FOR UPDATE".to_owned();
+    DB::run(&mut outage, lock).await.unwrap();
+    sleep(Duration::from_secs(4)).await;
+    outage.rollback().await.unwrap();
+    commit(2).await;
+    sleep(Duration::from_secs(6)).await;
+    drop(gate);
+    fixture.wait_for(HANDLED, 3).await;
+    assert_eq!((jobs.starts(), jobs.overlaps.load(SeqCst)), (3, 0));
 }

@@ -218,3 +218,21 @@ fn a_withdrawn_message_stands_for_none_of_its_redeliveries() {
     assert!(redelivered.is_empty());
     assert!(!next.unwrap().current.is_withdrawn());
 }
+
+#[test]
+fn a_delivery_of_the_next_subscription_keeps_its_place_before_the_former_one_is_withdrawn() {
+    let (mut fixture, messages) = (Fixture::new(), [(); 3].map(|()| message("a")));
+    let mut lane = Some(fixture.receive_first(&messages[0]));
+    fixture.receive(&messages[1]);
+    let former = std::mem::take(&mut fixture.withdrawn);
+    for message in &messages {
+        assert!(matches!(fixture.receive(message), Received::Waiting));
+    }
+    former.cancel();
+    let mut handled = Vec::new();
+    while let Some(open) = lane {
+        handled.extend((!open.current.is_withdrawn()).then(|| open.current.message.clone()));
+        lane = open.advance().1;
+    }
+    assert_eq!(handled, messages);
+}

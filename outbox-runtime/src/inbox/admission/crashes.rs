@@ -224,20 +224,21 @@ impl CrashWatch {
         start_by: Option<Instant>,
     ) -> Result<Option<RunGuard>, Error> {
         let (context, mut guard) = (&*self.context, self.begin_unwatched().await);
-        let is_own = !lock(&self.own_rows).insert(attempt.clone());
-        let renewed_at = lock(&self.deferred).insert(attempt.clone(), None).flatten();
+        let deferred = lock(&self.deferred).get(&attempt).copied();
+        // A deferred attempt has found the row of another one. That stays true if the following statement fails.
+        let is_own = deferred.is_none() && !lock(&self.own_rows).insert(attempt.clone());
         let (asked_at, mut min_age) = (Instant::now(), MIN_AGE.min(context.options.lease));
         // A row that this instance has just renewed is young, but no other instance can have believed it since.
-        if start_by.is_some() || renewed_at.is_some_and(|at| at.elapsed() < min_age) {
+        if start_by.is_some() || deferred.flatten().is_some_and(|at| at.elapsed() < min_age) {
             min_age = Duration::ZERO;
         }
         let earlier = record(context, AttemptStep::Begin(min_age), &attempt).await?;
         if is_own || earlier == EarlierRow::None {
-            lock(&self.deferred).remove(&attempt);
-            guard.watched = Some(attempt);
+            guard.watched = Some(self.adopt(attempt));
             return Ok(Some(guard));
         }
         lock(&self.own_rows).remove(&attempt);
+        lock(&self.deferred).insert(attempt.clone(), None);
         drop(guard);
         context.connections.return_kept();
         let EarlierRow::Left(stored) = earlier else {
@@ -251,14 +252,19 @@ impl CrashWatch {
             lock(&self.deferred).insert(attempt, Some(asked_at));
             return Ok(None);
         };
-        lock(&self.deferred).remove(&attempt);
-        lock(&self.own_rows).insert(attempt.clone());
         let problems = self.report(&attempt, suspect.runs);
         Ok(Some(RunGuard {
             _pass: None,
             suspect: Some(Box::new((suspect, problems))),
-            watched: Some(attempt),
+            watched: Some(self.adopt(attempt)),
         }))
+    }
+
+    /// Makes the row of an attempt that begins this instance's own.
+    fn adopt(&self, attempt: AttemptId) -> AttemptId {
+        lock(&self.deferred).remove(&attempt);
+        lock(&self.own_rows).insert(attempt.clone());
+        attempt
     }
 
     /// One row can also be left by an outage. So only a message that has not survived a run as a suspect degrades the

@@ -74,10 +74,8 @@ impl DelayTask {
                 *longest = delay.max(*longest);
             }
         };
-        let (now, consumers) = (
-            OffsetDateTime::from(Clock::system().now()),
-            self.context.consumers(),
-        );
+        let now = OffsetDateTime::from(Clock::system().now());
+        let consumers = self.context.consumers();
         let job_of = |id| {
             let mut jobs = self.running.all.iter();
             jobs.find(|one| one.message_id == id && one.is_on_time && one.call.is_none())

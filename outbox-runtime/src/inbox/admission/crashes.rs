@@ -271,10 +271,8 @@ impl CrashWatch {
     /// health.
     fn report(&self, (consumer, message_id): &AttemptId, runs: i32) -> Problems {
         let consumer = self.context.handlers.names.shown(consumer);
-        let (problems, name) = (
-            Problems::new(&self.context.health),
-            consumer.trim_start_matches('@'),
-        );
+        let problems = Problems::new(&self.context.health);
+        let name = consumer.trim_start_matches('@');
         if runs == 1 {
             let cause = "its process has stopped or lost the database";
             warn!(consumer, %message_id, "an earlier attempt has not ended, because {cause}; the next one starts alone");

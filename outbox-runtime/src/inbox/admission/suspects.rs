@@ -112,10 +112,8 @@ impl Suspects {
         let alone = (turn, Arc::clone(&next).write_owned().await, Instant::now());
         let former = mem::replace(&mut *lock(&self.gate), next);
         drop(timeout(DRAIN, former.write()).await);
-        let (runs, ended) = (
-            stored.saturating_abs().saturating_add(1),
-            CancellationToken::new(),
-        );
+        let runs = stored.saturating_abs().saturating_add(1);
+        let ended = CancellationToken::new();
         let suspect = Suspect {
             runs,
             _ended: ended.clone().drop_guard(),

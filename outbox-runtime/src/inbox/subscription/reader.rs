@@ -3,10 +3,10 @@
 //! # Withdrawn messages
 //!
 //! A reader prefetches hundreds of messages, and slow handlers need minutes for them. Sometimes these messages must not
-//! run as they were delivered: a release has changed the handlers, the lease has expired, the broker has regrouped the consumers, or another instance
-//! takes the partition. Waiting for them would stop the partition. So the reader *withdraws* them, with one token for each
-//! subscription. A withdrawn message stops waiting and is not acknowledged, so the next subscription delivers it again. If its
-//! handler is already running, that finishes, and the redelivery is a duplicate.
+//! run as they were delivered: a release has changed the handlers, the lease has expired, the broker has regrouped the
+//! consumers, or another instance takes the partition. Waiting for them would stop the partition. So the reader *withdraws*
+//! them, with one token for each subscription. A withdrawn message stops waiting and is not acknowledged, so the next
+//! subscription delivers it again. If its handler is already running, that finishes, and the redelivery is a duplicate.
 
 use std::convert::Infallible;
 use std::pin::pin;

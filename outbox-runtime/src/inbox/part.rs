@@ -153,7 +153,7 @@ impl ConsumerPart {
         let service = self.typed.untyped();
         let mut options = self.options.clone().with_stored_names(&handlers.names);
         for name in options.retry_of.keys().filter(|name| !list.knows(name)) {
-            warn!("`retry_of` has no effect for `{name}`; pass the `consumer` of a handler");
+            warn!("`retry_of` has no effect for `{name}`; use the `consumer` of a handler");
         }
         // Other brokers have a prefetch of their own, which the running requests would fill.
         if self.source.reads_outbox() && !options.is_prefetch_set {

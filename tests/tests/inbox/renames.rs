@@ -10,15 +10,21 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
 use outbox_tests::{Fixture, Log, MockSubscriber, TestDatabase, message, on_each_database};
 
+use crate::metrics::in_one_thread;
 use crate::support::{Noted, Running, acknowledged, noted, options, parked};
 
 on_each_database!(
     each_message_has_one_effect_across_renames_and_rollbacks,
     parked_messages_keep_their_order_across_a_rename_and_a_rollback,
     operators_and_options_use_the_new_name,
-    the_start_warns_about_a_policy_for_neither_name,
     a_rename_that_would_merge_or_split_consumers_is_refused,
 );
+
+mod logs {
+    use super::*;
+
+    in_one_thread!(the_start_warns_about_a_policy_for_neither_name);
+}
 
 #[domain_event(version = 1)]
 struct Numbered {

@@ -97,8 +97,8 @@ async fn an_invalid_row_in_a_backlog_is_one_dead_letter<DB: TestDatabase>(fixtur
     let mut shop = Shop::new(fixture);
     shop.options = shop.options.batch(1);
     shop.accounts = 200;
-    shop.paces.millis[1].store(50, SeqCst);
-    shop.commit(3 * ROWS, 20).await;
+    shop.paces.millis[1].store(200, SeqCst);
+    shop.commit(ROWS, 20).await;
     let instance = shop.start(&ALL);
     eventually!(shop.lacking(INVOICES).await == 0);
     eventually!(shop.apart(IMPORTS).await + shop.apart(TOTALS).await == 2 * 16);
@@ -117,7 +117,7 @@ async fn an_invalid_row_in_a_backlog_is_one_dead_letter<DB: TestDatabase>(fixtur
     let connection = uow.connection().await.unwrap();
     DB::run(connection, invalid).await.unwrap();
     uow.commit().await.unwrap();
-    shop.commit(200, 20).await;
+    shop.commit(20, 20).await;
     eventually!(shop.lacking(INVOICES).await == 0);
     shop.finish().await;
     instance.stop().await.unwrap();

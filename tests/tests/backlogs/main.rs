@@ -150,7 +150,8 @@ struct Shop<DB: TestDatabase> {
 impl<DB: TestDatabase> Shop<DB> {
     fn new(fixture: Fixture<DB>) -> Self {
         let paces = Paces {
-            millis: [50, 0, 0].map(AtomicU64::new),
+            // `totals` passes `imports` only if it is four times as fast. On a busy machine, it can need 20 ms.
+            millis: [200, 0, 0].map(AtomicU64::new),
             imports: Semaphore::new(ROWS as usize / 2),
             export: RwLock::new(()),
         };

@@ -16,9 +16,15 @@ on_both!(
 );
 
 async fn run_sabotaged<DB: FaultDb>(fault: Fault, sabotage: Sabotage) -> RunResult {
+    // Only a repeat for the sabotaged consumer has an effect, and only if it arrives after the first delivery has ended.
+    // Among the ten repeats of 300 messages, there may be none.
+    let messages = match sabotage {
+        Sabotage::ForgetsInboxRows => 2_000,
+        _ => 300,
+    };
     let settings = Settings {
         sabotage: Some(sabotage),
-        ..settings(300)
+        ..settings(messages)
     };
     let ended = fault.run::<DB>(settings, &|_| {}).await;
     assert_not_clean(&fault.name(), ended)

@@ -96,12 +96,14 @@ impl<DB: SiteDb> Site<DB> {
 
     pub fn process_on(&self, release: u8, broker: Arc<dyn Broker>) -> Process<DB> {
         let pool = &self.fixture.pool;
-        let pool = pool
-            .options()
-            .clone()
-            // The default of sqlx. With more, the processes would use up the connections of the shared server.
-            .max_connections(10)
-            .connect_lazy_with((*pool.connect_options()).clone());
+        // The default of sqlx. With more, the processes would use up the connections of the shared server.
+        let mut options = pool.options().clone().max_connections(10);
+        if DB::NAME == "SQLite" {
+            // Processes poll for the write lock instead of queueing. So one with a backlog can keep it until that has ended.
+            let wait = format!("PRAGMA busy_timeout = {}", PATIENCE.as_millis());
+            options = options.after_connect(move |connection, _| DB::run(connection, wait.clone()));
+        }
+        let pool = options.connect_lazy_with((*pool.connect_options()).clone());
         Process {
             outboxes: outboxes(&pool),
             release,

@@ -8,6 +8,7 @@ use outbox_runtime::dead_letters::{Note, ParkedFilter};
 use outbox_runtime::inbox::{Consumer, States};
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
+use outbox_test_support::eventually;
 use outbox_tests::{Fixture, Log, MockSubscriber, TestDatabase, message, on_each_database};
 
 use crate::metrics::in_one_thread;
@@ -147,7 +148,8 @@ async fn parked_messages_keep_their_order_across_a_rename_and_a_rollback<DB: Tes
         let (subscriber, running) = service.start(next);
         acknowledged(&subscriber, &pair[1]).await;
         assert_eq!(parked(&service.fixture).await, 2);
-        assert_eq!(service.fixture.requeue(ParkedFilter::new()).await, 1);
+        // A requeue is refused as `Locked` while the consumer looks at the lane in which it has just parked a message.
+        eventually!(service.fixture.requeue(ParkedFilter::new()).await == 1);
         running.wait_for_handled(2).await;
         running.stop().await.unwrap();
     }

@@ -6,7 +6,7 @@ use outbox_runtime::__private::{
     Output, Persist, RaisedBy, RowLock, StateRequirement, TableMapping, add_json, failed, inventory,
     load_mapped, open,
 };
-use outbox_runtime::Error;
+use outbox_runtime::{Error, EventSet};
 use outbox_runtime::prelude::*;
 use serde::{Deserialize, Serialize};
 use sqlx::{Database, Sqlite};
@@ -302,7 +302,7 @@ pub async fn weigh(
 }
 
 fn weigh_key(message: &Message) -> Result<String, HandlerError> {
-    let event = open(message, ParcelMMPacked::decode)?;
+    let event = open(message, ParcelMMPacked::__open)?;
     let mut key = KeyWriter::new();
     key.value(&event.parcel_id);
     key.literal(":v1");
@@ -311,7 +311,7 @@ fn weigh_key(message: &Message) -> Result<String, HandlerError> {
 
 fn weigh_call(call: HandlerCall<'_, Sqlite>) -> BoxFuture<'_, Result<(), HandlerError>> {
     Box::pin(async move {
-        let event = open(call.message, ParcelMMPacked::decode)?;
+        let event = open(call.message, ParcelMMPacked::__open)?;
         let limits = call.states.extract::<Limits>()?;
         let outcome = weigh(event, call.unit_of_work, limits).await;
         outcome.map_err(|error| failed(error.failure_kind(), error))
@@ -336,6 +336,7 @@ inventory::submit! {
         needs_tenant: true,
         is_grouped: false,
         decode: |version, payload| ParcelMMPacked::decode(version, payload).map(drop),
+        wrapped: &[],
         states: || vec![StateRequirement::of::<Limits>()],
         entries: &[&HandlerEntry::<Sqlite> { call: weigh_call }],
         function: concat!(module_path!(), "::weigh"),
@@ -355,7 +356,7 @@ pub async fn price(
 }
 
 fn price_key(message: &Message) -> Result<String, HandlerError> {
-    let event = open(message, ParcelMMSent::decode)?;
+    let event = open(message, ParcelMMSent::__open)?;
     let aggregate = message.metadata.aggregate.as_ref();
     let mut key = KeyWriter::new();
     key.optional(aggregate.map(|aggregate| &aggregate.aggregate_type));
@@ -368,7 +369,7 @@ fn price_key(message: &Message) -> Result<String, HandlerError> {
 
 fn price_call(call: HandlerCall<'_, Sqlite>) -> BoxFuture<'_, Result<(), HandlerError>> {
     Box::pin(async move {
-        let event = open(call.message, ParcelMMSent::decode)?;
+        let event = open(call.message, ParcelMMSent::__open)?;
         let outcome = price(event, call.unit_of_work).await;
         outcome.map_err(|error| failed(error.failure_kind(), error))
     })
@@ -392,6 +393,7 @@ inventory::submit! {
         needs_tenant: true,
         is_grouped: false,
         decode: |version, payload| ParcelMMSent::decode(version, payload).map(drop),
+        wrapped: &[],
         states: Vec::new,
         entries: &[&HandlerEntry::<Sqlite> { call: price_call }],
         function: concat!(module_path!(), "::price"),

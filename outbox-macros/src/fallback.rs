@@ -85,7 +85,7 @@ pub(crate) fn aggregate(
             #[allow(dead_code)]
             fn raise<E>(&mut self, _event: E)
             where
-                E: #runtime::DomainEvent + #runtime::RaisedBy<Self>,
+                E: #runtime::EventSet + #runtime::RaisedBy<Self>,
             {
             }
         }

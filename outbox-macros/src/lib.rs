@@ -24,17 +24,7 @@ mod template;
 mod typed_id;
 mod value_object;
 
-type Tokens = proc_macro2::TokenStream;
-
-fn expand(
-    name: &'static str,
-    arguments: TokenStream,
-    item: TokenStream,
-    generate: fn(Tokens, Tokens) -> Tokens,
-) -> TokenStream {
-    let expand = |item| item::expand_once(name, arguments.into(), item, generate);
-    item::with_allowed_lints(item.into(), expand).into()
-}
+use self::output::expand;
 
 /// Defines a domain event: a fact that other parts of the system can react to.
 ///
@@ -64,6 +54,7 @@ fn expand(
 /// | `unique_across_tenants` | No two tenants have the same business key, so it needs no tenant. | off |
 /// | `upcast_from = OrderPaidV1` | The type of the previous version. Its payloads are converted with `From<OrderPaidV1>`. | none |
 /// | `serde = custom` | You implement `Serialize` and `Deserialize` yourself. | derived |
+/// | `transparent` | For an enum whose variants each wrap one event, instead of the keys above. The enum can be raised and handled, but only the event inside is stored. | off: an enum is one event |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
 /// The attribute derives serde's `Serialize` and `Deserialize`, unless you derive them. `#[serde(...)]` works as usual.

@@ -34,10 +34,11 @@ pub use serde as on_conflict_remove_your_derive_of;
 pub use sqlx;
 
 pub use crate::app::checks::conflicts::RaisedEvents;
+pub use crate::app::checks::unreachable::EventsInVariants;
 pub use crate::app::checks::unused::{DeclaredCall, DeclaredSaga};
 pub use crate::domain::{
-    Aggregate, AggregateRoot, DecodeError, DomainEvent, Envelope, InvalidValue, KeyError,
-    KeyWriter, KeyedEvent, Message, Metadata, Raises, shard_of, write_composite_id,
+    Aggregate, AggregateRoot, AnyEvent, DecodeError, DomainEvent, Envelope, EventSet, InvalidValue,
+    KeyError, KeyWriter, KeyedEvent, Message, Metadata, Raises, shard_of, write_composite_id,
 };
 #[cfg(feature = "event-versions")]
 pub use crate::domain::{Describe, EventVersion, SchemaOf};
@@ -70,7 +71,10 @@ pub use self::columns::{
     has_child_rows, key_values, unknown_discriminant, unknown_label,
 };
 pub use self::databases::{MaybeMySql, MaybePostgres, MaybeSqlite};
-pub use self::decode::{RaisedBy, UpcastFrom, open, open_all, upcast};
+#[allow(deprecated)]
+pub use self::decode::{
+    ATTRIBUTE_ON_VARIANT, RaisedBy, UpcastFrom, has_name, open, open_all, upcast,
+};
 pub use self::failure::{HandlerFailure, KindKnown, KindOf, KindUnknown, failed};
 #[allow(deprecated)]
 pub use self::fields::{

@@ -103,8 +103,8 @@ pub use app::{App, AppError};
 pub use clock::Clock;
 pub use domain::{
     Aggregate, AggregateRef, AggregateRoot, ContextError, DecodeError, DomainEvent, EncodeError,
-    Envelope, ForwardError, InvalidValue, KeyWriter, Message, MessageContext, MessageId, Metadata,
-    Raises, Tenants,
+    Envelope, EventSet, ForwardError, InvalidValue, KeyWriter, Message, MessageContext, MessageId,
+    Metadata, Raises, Tenants,
 };
 pub use error::{options_error::OptionsError, problem::Problem};
 pub use handler::{Answer, Call, CallError, Classify, FailureKind, HandlerError, Lookup, State};

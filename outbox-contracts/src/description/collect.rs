@@ -125,7 +125,7 @@ impl Description {
         let mut aggregates = BTreeMap::<_, Aggregate>::new();
         for one in selected {
             let aggregate = aggregates.entry(one.type_name.to_owned()).or_default();
-            aggregate.raises.extend(names(one.events));
+            aggregate.raises.extend(names(&one.events.concat()));
             aggregate.id = (one.id)().and_then(|(trace, display)| {
                 let shape = Shape::of(trace);
                 let mut id = Key::of_payload((shape.sample.as_ref()?, display));

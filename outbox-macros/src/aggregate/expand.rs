@@ -36,7 +36,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
     let facts = facts(aggregate, runtime);
     let skipped = mapping.and_then(|mapping| describe_skipped(ident, &mapping.skipped, runtime));
     let names = event_names(aggregate, runtime);
-    let raised = (aggregate.events.len() > 1)
+    let raised = (!aggregate.events.is_empty())
         .then(|| register(runtime, quote!(#runtime::RaisedEvents(#type_name, #names))));
     let code = quote! {
         #[automatically_derived]
@@ -78,7 +78,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
             #[allow(dead_code)]
             fn raise<E>(&mut self, event: E)
             where
-                E: #runtime::DomainEvent + #runtime::RaisedBy<Self>,
+                E: #runtime::EventSet + #runtime::RaisedBy<Self>,
             {
                 #runtime::AggregateRoot::record(&mut self.#root, event);
             }
@@ -129,7 +129,7 @@ fn event_names(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStream {
     quote!({
         #[allow(unused_imports)]
         use #runtime::NotAnEvent as _;
-        &[#(#runtime::DeclaredEvent::<#events>::NAME),*]
+        &[#(#runtime::DeclaredEvent::<#events>::NAMES),*]
     })
 }
 

@@ -17,6 +17,7 @@ const SYNTAX: Syntax = Syntax {
         "unique_across_tenants",
         "upcast_from = OrderPlacedV1",
         "serde = custom",
+        "transparent",
         "crate = \"::outbox_runtime\"",
     ],
     misplaced: &[hints::EVENT, hints::MESSAGE],
@@ -25,6 +26,16 @@ const SYNTAX: Syntax = Syntax {
         "write `serde = custom` if you implement serde's traits, or remove it to derive them",
     )],
 };
+
+/// The keys that describe what is stored.
+const OF_ONE_EVENT: [&str; 6] = [
+    "version",
+    "name",
+    "key",
+    "unique_across_tenants",
+    "upcast_from",
+    "serde",
+];
 
 /// The arguments of the attribute.
 pub(super) struct EventAttribute {
@@ -35,6 +46,8 @@ pub(super) struct EventAttribute {
     pub(super) is_unique_across_tenants: bool,
     pub(super) upcast_from: Option<Type>,
     pub(super) custom_serde: bool,
+    /// Whether the item is an enum whose variants wrap events.
+    pub(super) is_transparent: bool,
     pub(super) runtime: RuntimePath,
 }
 
@@ -43,10 +56,16 @@ impl EventAttribute {
         let arguments = Arguments::parse(tokens, &SYNTAX, diagnostics);
         let string = |key: &str| arguments.get(key)?.string(diagnostics);
         let unique = arguments.flag("unique_across_tenants");
-        if let Some(flag) = unique.filter(|_| arguments.is_missing("key")) {
+        let is_transparent = arguments.flag("transparent").is_some();
+        if is_transparent {
+            if let Some(key) = OF_ONE_EVENT.iter().find_map(|key| arguments.flag(key)) {
+                diagnostics.error(key, format!("a transparent enum is not stored itself; write only `#[domain_event(transparent)]` here, and `{key}` on the events that it wraps"));
+            }
+        } else if let Some(flag) = unique.filter(|_| arguments.is_missing("key")) {
             diagnostics.error(flag, "`unique_across_tenants` describes a business key; add `key = \"..\"`, or remove it");
         }
         Self {
+            is_transparent,
             is_unique_across_tenants: unique.is_some(),
             version: arguments
                 .get("version")

@@ -11,6 +11,7 @@ use crate::runtime_path::RuntimePath;
 use crate::template::{access, fill, member};
 
 use super::model::{Event, EventKey};
+use super::stored_enum;
 
 pub(super) fn expand(event: &Event, item: &Item, runtime: &RuntimePath) -> TokenStream {
     let Event {
@@ -26,6 +27,7 @@ pub(super) fn expand(event: &Event, item: &Item, runtime: &RuntimePath) -> Token
         .as_ref()
         .map(|old| assertions(event, old, runtime));
     let registration = registration(event, runtime);
+    let in_variants = stored_enum::register_fields(item, name, runtime);
     let is_unique = event.is_unique_across_tenants;
     let keyed = quote!(#runtime::KeyedEvent { name: #name, is_unique_across_tenants: #is_unique });
     let keyed = event.key.as_ref().map(|_| register(runtime, keyed));
@@ -46,6 +48,7 @@ pub(super) fn expand(event: &Event, item: &Item, runtime: &RuntimePath) -> Token
         }
         #assertions
         #registration
+        #in_variants
         #keyed
         #decoder
         #facts

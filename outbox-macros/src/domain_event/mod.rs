@@ -4,6 +4,8 @@ mod attr;
 mod expand;
 mod fields;
 mod model;
+mod stored_enum;
+mod transparent;
 mod validate;
 
 use proc_macro2::TokenStream;
@@ -22,12 +24,16 @@ pub(crate) fn domain_event(arguments: TokenStream, tokens: TokenStream) -> Token
     };
     let diagnostics = Diagnostics::new();
     let attribute = EventAttribute::read(arguments, &diagnostics);
+    if attribute.is_transparent {
+        return transparent::generate(item, &attribute.runtime, diagnostics);
+    }
+    let warning = stored_enum::warn_of_attribute(&item, &attribute.runtime);
     let derives = attribute.derives(&item);
     fields::check(&mut item, derives.adds_both(), &diagnostics);
     let derives = derives.attributes(&attribute.runtime);
     let model = validate::validate(&item, &attribute, &diagnostics);
     output::assemble(
-        quote!(#derives #item),
+        quote!(#derives #item #warning),
         model,
         diagnostics,
         |event| expand::expand(event, &item, &attribute.runtime),

@@ -21,11 +21,17 @@ pub(super) fn validate(
         reject_generics(shape.generics, "domain_event", diagnostics);
     }
     if attribute.is_version_missing {
+        let other_form = match item {
+            Item::Enum(_) => {
+                " to store the enum as one event, or `#[domain_event(transparent)]` if its variants wrap events"
+            }
+            _ => "",
+        };
         diagnostics.error(
             shape
                 .as_ref()
                 .map_or_else(|| head(item), |shape| shape.ident.to_token_stream()),
-            "missing schema version; write `#[domain_event(version = 1)]`",
+            format!("missing schema version; write `#[domain_event(version = 1)]`{other_form}"),
         );
     }
     if let Some(name) = &attribute.name {

@@ -108,7 +108,7 @@ fn request(
     let runtime = runtime.at(span);
     quote_spanned! {span=>
         |__message, __call, __given| #runtime::Box::pin(async move {
-            let __event = #runtime::open(__message, <#event as #runtime::DomainEvent>::decode)?.event;
+            let __event = #runtime::open(__message, |__one| <#event as #runtime::DomainEvent>::decode(__one.metadata.schema_version, &__one.payload))?.event;
             let __result = #result;
             __CODEC.encode(__result)
         })

@@ -13,6 +13,7 @@ use crate::runtime_path::RuntimePath;
 use crate::template::{Template, access, fill};
 
 use super::after;
+use super::assertions::{self, of_events};
 use super::attr::Start;
 use super::model::{Database, Handler};
 
@@ -24,7 +25,7 @@ pub(super) fn expand(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
         .as_ref()
         .map(|path| after::declare(path, runtime));
     let call = call(handler, runtime);
-    let assertions = assertions(handler, runtime);
+    let assertions = assertions::of(handler, runtime);
     let registration = registration(handler, runtime);
     let facts = facts(handler, runtime);
     // Names in this block hide a handler of the same name, so they begin with `__`.
@@ -88,7 +89,7 @@ pub(super) fn reads_event(template: &Template) -> bool {
 pub(super) fn open_event(event: &Type, runtime: &RuntimePath) -> TokenStream {
     let span = error_span(event.span());
     let runtime = runtime.at(span);
-    let decode = quote_spanned!(span=> <#event as #runtime::DomainEvent>::decode);
+    let decode = quote_spanned!(span=> <#event as #runtime::EventSet>::__open);
     quote_spanned!(span=> let event = #runtime::open(message, #decode)?;)
 }
 
@@ -143,7 +144,7 @@ fn call(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     let event = &signature.event;
     let event_span = error_span(event.span());
     let at_event = runtime.at(event_span);
-    let decode = quote_spanned!(event_span=> <#event as #at_event::DomainEvent>::decode);
+    let decode = quote_spanned!(event_span=> <#event as #at_event::EventSet>::__open);
     let (open, first) = match signature.takes_batch {
         true => (
             quote_spanned!(event_span=> #at_event::open_all(&__call.messages, #decode)?),
@@ -217,31 +218,6 @@ fn call(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     }
 }
 
-/// A compile-time check that the event's type can decode all `versions`.
-fn assertions(handler: &Handler, runtime: &RuntimePath) -> Option<TokenStream> {
-    let (versions, tokens) = handler.versions.as_ref()?;
-    let event = &handler.signature.event;
-    let (start, end) = (versions.start(), versions.end());
-    let event_text = match event {
-        // The event behind an alias has no name.
-        Type::Verbatim(_) => "Event".to_owned(),
-        _ => event.to_token_stream().to_string().replace(' ', ""),
-    };
-    let message = format!(
-        "`versions` contains a version that `{event_text}` can't decode; \
-         it decodes `{event_text}::OLDEST_VERSION` to `{event_text}::VERSION`"
-    );
-    let span = error_span(tokens.span());
-    let runtime = &runtime.at(span);
-    Some(quote_spanned! {span=>
-        const _: () = ::core::assert!(
-            <#event as #runtime::DomainEvent>::OLDEST_VERSION <= #start
-                && #end <= <#event as #runtime::DomainEvent>::VERSION,
-            #message
-        );
-    })
-}
-
 fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     let Handler {
         ident,
@@ -258,22 +234,22 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     let name = unraw(ident);
     let key_has_sequence = key_has(handler, "sequence");
     let template = key_template(handler, runtime);
+    let (first, wrapped) = (
+        of_events(event, "__FIRST", runtime),
+        of_events(event, "__WRAPPED", runtime),
+    );
     let versions = match &handler.versions {
         Some((versions, _)) => {
             let (start, end) = (versions.start(), versions.end());
             quote!((#start, #end))
         }
-        None => default_versions(event, runtime),
+        None => quote!(#first.version_range()),
     };
     let start = match &handler.start {
         Some(Start(variant)) => quote!(::core::option::Option::Some(#runtime::Start::#variant)),
         None => quote!(::core::option::Option::None),
     };
     let (timeout, is_timeout_set) = (optional_duration(handler.timeout), handler.is_timeout_set);
-    let span = error_span(event.span());
-    let at_event = runtime.at(span);
-    let event_type = quote_spanned!(span=> <#event as #at_event::DomainEvent>::NAME);
-    let decode = quote_spanned!(span=> <#event as #at_event::DomainEvent>::decode);
     let after = match &handler.after {
         Some(after) => {
             let span = error_span(after.span());
@@ -320,7 +296,7 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
                 renamed_from: &[#(#renamed_from),*],
                 start: #start,
                 is_named: #is_named,
-                event_type: #event_type,
+                event_type: #first.name,
                 versions: #versions,
                 timeout: #timeout,
                 is_timeout_set: #is_timeout_set,
@@ -331,7 +307,8 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
                 is_unique_across_tenants: #is_unique_across_tenants,
                 needs_tenant: #needs_tenant,
                 is_grouped: #is_grouped,
-                decode: |__version, __payload| #decode(__version, __payload).map(::core::mem::drop),
+                decode: #first.decode,
+                wrapped: #wrapped,
                 states: __states,
                 entries: #entries,
                 function: ::core::concat!(::core::module_path!(), "::", #name),
@@ -368,7 +345,7 @@ fn optional_entry(
     }
 }
 
-fn key_has(handler: &Handler, field: &str) -> bool {
+pub(super) fn key_has(handler: &Handler, field: &str) -> bool {
     handler.template.placeholders().any(|path| path == [field])
 }
 
@@ -387,16 +364,5 @@ fn key_template(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
             can_collide: #can_collide,
             is_shared: #is_shared,
         })
-    }
-}
-
-fn default_versions(event: &Type, runtime: &RuntimePath) -> TokenStream {
-    let span = error_span(event.span());
-    let runtime = &runtime.at(span);
-    quote_spanned! {span=>
-        (
-            <#event as #runtime::DomainEvent>::OLDEST_VERSION,
-            <#event as #runtime::DomainEvent>::VERSION,
-        )
     }
 }

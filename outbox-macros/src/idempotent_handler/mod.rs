@@ -1,6 +1,7 @@
 //! `#[idempotent_handler]`.
 
 pub(crate) mod after;
+mod assertions;
 mod attr;
 mod batch;
 mod body;

@@ -1,4 +1,4 @@
-use crate::domain::{DecodeError, DomainEvent, Envelope, Message, Raises};
+use crate::domain::{DecodeError, DomainEvent, Envelope, EventSet, Message, Raises};
 use crate::handler::HandlerError;
 
 /// The function `DomainEvent::decode` of `E`.
@@ -7,12 +7,15 @@ use crate::handler::HandlerError;
 /// would report a type that is not an event twice.
 type Decode<E> = fn(u32, &str) -> Result<E, DecodeError>;
 
+/// The function `EventSet::__open` of `E`. It is an argument for the same reason.
+type Open<E> = fn(&Message) -> Result<E, DecodeError>;
+
 /// Decodes the event of a message.
 ///
 /// # Errors
 /// A permanent [`HandlerError`] if the payload can't be decoded.
-pub fn open<E>(message: &Message, decode: Decode<E>) -> Result<Envelope<E>, HandlerError> {
-    match decode(message.metadata.schema_version, &message.payload) {
+pub fn open<E>(message: &Message, decode: Open<E>) -> Result<Envelope<E>, HandlerError> {
+    match decode(message) {
         Ok(event) => Ok(Envelope {
             event,
             metadata: message.metadata.clone(),
@@ -27,7 +30,7 @@ pub fn open<E>(message: &Message, decode: Decode<E>) -> Result<Envelope<E>, Hand
 /// Those of [`open`].
 pub fn open_all<E>(
     messages: &[&Message],
-    decode: Decode<E>,
+    decode: Open<E>,
 ) -> Result<Vec<Envelope<E>>, HandlerError> {
     messages.iter().map(|one| open(one, decode)).collect()
 }
@@ -43,13 +46,28 @@ pub trait UpcastFrom<Old>: From<Old> {}
 #[diagnostic::do_not_recommend]
 impl<Old, E: From<Old>> UpcastFrom<Old> for E {}
 
+/// Its use is the warning about `#[domain_event]` on a variant of an enum that is stored as one event.
+#[deprecated = "this attribute has no effect, because the enum is stored as one event; remove it. For an event in each variant, wrap structs in an enum with `#[domain_event(transparent)]`"]
+pub const ATTRIBUTE_ON_VARIANT: () = ();
+
+/// Whether `names` contains `name`, at compile time.
+pub const fn has_name(mut names: &[&str], name: &str) -> bool {
+    while let [first, rest @ ..] = names {
+        if super::str_eq(first, name) {
+            return true;
+        }
+        names = rest;
+    }
+    false
+}
+
 /// An event that the aggregate `A` declares.
 ///
 /// The bound is on the event and not on the aggregate. Otherwise, if an aggregate declares only one
 /// event, rustc would expect this event's type and report a type mismatch.
 pub trait RaisedBy<A> {}
 
-impl<A: Raises<E>, E: DomainEvent> RaisedBy<A> for E {}
+impl<A: Raises<E>, E: EventSet> RaisedBy<A> for E {}
 
 /// Decodes a payload as `E`, or as the older type `Old` and converts it.
 ///

@@ -63,7 +63,7 @@ impl EventFacts {
 pub struct AggregateFacts {
     pub path: &'static str,
     pub type_name: &'static str,
-    pub events: &'static [&'static str],
+    pub events: &'static [&'static [&'static str]],
     pub id: fn() -> Option<(Trace, KeyOf)>,
 }
 

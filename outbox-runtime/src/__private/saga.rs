@@ -32,6 +32,7 @@ pub const fn saga_timeouts<S: Saga>(
         needs_tenant: S::REGISTRATION.needs_tenant,
         is_grouped: false,
         decode: |_, _| Ok(()),
+        wrapped: &[],
         states: S::REGISTRATION.states,
         entries: const {
             &[

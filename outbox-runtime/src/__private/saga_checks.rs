@@ -4,7 +4,7 @@ use std::marker::PhantomData;
 use std::ops::Deref;
 
 use super::decode::UpcastFrom;
-use crate::domain::{DomainEvent, InvalidValue};
+use crate::domain::{DomainEvent, EventSet, InvalidValue};
 use crate::saga::definition::{Saga, SagaState, read_state};
 
 /// An event whose correlation field is read.
@@ -28,7 +28,7 @@ impl<E> Deref for AddFieldOrCorrelateAttribute<E> {
     }
 }
 
-/// The name of an event that a saga declares. If `E` is not an event, only its `raise` is an error.
+/// The name of an event that a saga or an aggregate declares. If `E` is not an event, only its `raise` is an error.
 #[derive(Debug)]
 pub struct DeclaredEvent<E: ?Sized>(PhantomData<E>);
 
@@ -37,10 +37,17 @@ impl<E: DomainEvent> DeclaredEvent<E> {
     pub const NAME: &'static str = E::NAME;
 }
 
+impl<E: EventSet> DeclaredEvent<E> {
+    /// It takes precedence over [`NotAnEvent::NAMES`].
+    pub const NAMES: &'static [&'static str] = E::__NAMES;
+}
+
 /// The fallback of [`DeclaredEvent`].
 pub trait NotAnEvent {
     /// No event has this name.
     const NAME: &'static str = "";
+    /// The type has no events.
+    const NAMES: &'static [&'static str] = &[];
 }
 
 impl<E: ?Sized> NotAnEvent for DeclaredEvent<E> {}

@@ -1,6 +1,6 @@
 //! Checks of the types in a signature. A macro sees only their names, which can be aliases.
 
-use crate::domain::{Aggregate, DomainEvent, Envelope};
+use crate::domain::{Aggregate, Envelope, EventSet};
 use crate::handler::{CallError, HandlerError, State, States};
 use crate::store::{Backend, Stores};
 use crate::unit_of_work::UnitOfWork;
@@ -50,9 +50,10 @@ forms! {
     /// The type behind a reference in the first argument of a handler.
     #[diagnostic::on_unimplemented(
         message = "`{Self}` is not a domain event; add `#[domain_event(version = 1)]` to the type",
+        note = "for an enum whose variants wrap events, add `#[domain_event(transparent)]`",
         note = "for a batch, write `&[Envelope<..>]` without an alias"
     )]
-    BareEvent[E: DomainEvent]: E => E;
+    BareEvent[E: EventSet]: E => E;
 
     /// The element of a slice in the first argument of a handler.
     #[diagnostic::on_unimplemented(

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicUsize, Ordering};
 
 use super::event::{AnyEvent, DomainEvent};
+use super::event_set::EventSet;
 use super::unadded::Unadded;
 
 /// Objects that are changed and stored as one unit. `#[aggregate]` implements it.
@@ -73,7 +74,7 @@ pub trait Aggregate: Sized + Send + Sync + 'static {
     label = "this event is not declared",
     note = "add `{E}` to `events(..)` in the `#[aggregate]` of `{Self}`"
 )]
-pub trait Raises<E: DomainEvent>: Aggregate {}
+pub trait Raises<E: EventSet>: Aggregate {}
 
 /// An aggregate's version, and the events that it raised since it was last saved.
 ///
@@ -162,11 +163,12 @@ impl AggregateRoot {
     }
 
     /// Adds a raised event.
-    pub fn record<E: DomainEvent>(&mut self, event: E) {
+    pub fn record<E: EventSet>(&mut self, event: E) {
+        let event = event.__into_inner();
         if self.is_new() {
-            self.unadded.raised(E::NAME);
+            self.unadded.raised(event.event_type());
         }
-        self.pending.push(Box::new(event));
+        self.pending.push(event);
         self.unsaved.store(self.pending.len(), Ordering::Relaxed);
     }
 

@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::event::{DecodeError, DomainEvent};
+use super::event::DecodeError;
+use super::event_set::EventSet;
 use super::key::KeyWriter;
 
 /// Replaces NUL characters, which PostgreSQL's text types do not support.
@@ -225,14 +226,14 @@ pub struct Envelope<E> {
     pub event: E,
 }
 
-impl<E: DomainEvent> Envelope<E> {
+impl<E: EventSet> Envelope<E> {
     /// Decodes a message.
     ///
     /// # Errors
     /// [`DecodeError`] if `E` can't decode the payload or its version.
     pub fn open(message: &Message) -> Result<Self, DecodeError> {
         Ok(Self {
-            event: E::decode(message.metadata.schema_version, &message.payload)?,
+            event: E::__open(message)?,
             metadata: message.metadata.clone(),
         })
     }

@@ -29,7 +29,7 @@ use super::round_trip::{Loss, Read};
 #[diagnostic::on_unimplemented(
     message = "`{Self}` is not a domain event",
     label = "not a domain event",
-    note = "add `#[domain_event(version = 1)]` to the type"
+    note = "add `#[domain_event(version = 1)]` to the type; instead of an enum that wraps events, take one of its events"
 )]
 pub trait DomainEvent: Serialize + DeserializeOwned + Send + Sync + 'static {
     /// The event's name in messages, such as `"order.placed"`.
@@ -172,6 +172,16 @@ pub enum DecodeError {
         schema_version: u32,
         /// The invalid field and the reason.
         source: InvalidValue,
+    },
+    /// No variant of an enum with `#[domain_event(transparent)]` wraps this event.
+    #[error(
+        "the enum `{enum_name}` has no variant for the event {event_type}; add one, or decode another type"
+    )]
+    NoVariant {
+        /// The enum's name.
+        enum_name: &'static str,
+        /// The event's name.
+        event_type: String,
     },
 }
 

@@ -3,8 +3,10 @@
 mod aggregate;
 mod chain;
 mod context;
+mod decoder;
 mod envelope;
 mod event;
+mod event_set;
 #[cfg(feature = "event-versions")]
 mod event_version;
 mod forward;
@@ -25,8 +27,10 @@ pub use aggregate::{Aggregate, AggregateRoot, Raises};
 pub(crate) use chain::{CHAIN_HEADER, Chain};
 pub use context::{ContextError, MessageContext};
 pub(crate) use context::{check_correlation_id, check_header};
+pub use decoder::EventDecoder;
 pub use envelope::{AggregateRef, Envelope, Message, MessageId, Metadata};
 pub use event::{AnyEvent, DecodeError, DomainEvent, EncodeError};
+pub use event_set::EventSet;
 #[cfg(feature = "event-versions")]
 pub use event_version::{Describe, EventVersion, SchemaOf};
 pub use forward::ForwardError;

@@ -3,7 +3,7 @@
 use std::convert::Infallible;
 
 use super::registration::HandlerRegistration;
-use crate::domain::{AnyEvent, DecodeError, DomainEvent, Envelope, Message};
+use crate::domain::{AnyEvent, DecodeError, DomainEvent, Envelope, EventSet, Message};
 
 /// The entry of a handler that has a failure event.
 pub struct FailureEntry {
@@ -62,7 +62,7 @@ impl<E, T> FailureFunction<E, T> {
     }
 }
 
-impl<E: DomainEvent, T: Sync> FailureEvent for FailureFunction<E, T> {
+impl<E: EventSet, T: Sync> FailureEvent for FailureFunction<E, T> {
     fn name(&self) -> &'static str {
         self.1
     }

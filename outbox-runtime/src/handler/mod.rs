@@ -3,7 +3,6 @@
 mod batch;
 mod call;
 mod call_error;
-mod decoder;
 mod failure;
 mod failure_event;
 mod handled_events;
@@ -14,13 +13,13 @@ mod sequence;
 mod state;
 
 pub(crate) use self::job::USUAL_DURATION;
+pub use crate::domain::EventDecoder;
 pub use crate::store::AggregateRegistration;
 pub use batch::{BatchCall, BatchEntry};
 pub use call::{
     Answer, Call, CallRegistration, Lookup, OnUnknown, Request, RequestError, RequestResult,
 };
 pub use call_error::CallError;
-pub use decoder::EventDecoder;
 pub(crate) use failure::Refusal;
 pub use failure::{Classify, FailureKind, HandlerError};
 pub use failure_event::{FailureEntry, FailureEvent, FailureFunction};

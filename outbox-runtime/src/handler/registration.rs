@@ -1,4 +1,5 @@
 use std::any::Any;
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
@@ -6,7 +7,7 @@ use futures_util::future::BoxFuture;
 use super::call::CallRegistration;
 use super::failure::HandlerError;
 use super::state::{StateRequirement, States};
-use crate::domain::{DecodeError, KeyScope, Message, Tenants, has_no_values};
+use crate::domain::{DecodeError, EventDecoder, KeyScope, Message, Tenants, has_no_values};
 use crate::store::{Backend, ConsumerList};
 use crate::unit_of_work::UnitOfWork;
 
@@ -45,6 +46,8 @@ pub struct HandlerRegistration {
     pub is_grouped: bool,
     /// Decodes a payload of a version, and drops the event.
     pub decode: fn(u32, &str) -> Result<(), DecodeError>,
+    /// If the handler takes an enum that wraps events, those events. [`all`](Self::all) returns a handler for each.
+    pub wrapped: &'static [EventDecoder],
     /// Returns the states that the handler needs.
     pub states: fn() -> Vec<StateRequirement>,
     /// A [`HandlerEntry`] for each database that the handler supports. Also its batch entries, the check of its
@@ -153,9 +156,25 @@ impl HandlerRegistration {
             .is_some_and(|template| has_no_values(key, template.without_values))
     }
 
-    /// All handlers in the program.
+    /// All handlers in the program. The function of an enum that wraps events is one handler for each of them.
     pub fn all() -> impl Iterator<Item = &'static Self> {
-        inventory::iter::<Self>.into_iter()
+        static OF_ENUMS: LazyLock<Vec<HandlerRegistration>> = LazyLock::new(|| {
+            let registered = inventory::iter::<HandlerRegistration>.into_iter();
+            Vec::from_iter(registered.flat_map(HandlerRegistration::for_each_variant))
+        });
+        let registered = inventory::iter::<Self>.into_iter();
+        registered
+            .filter(|one| one.wrapped.is_empty())
+            .chain(&*OF_ENUMS)
+    }
+
+    fn for_each_variant(&self) -> impl Iterator<Item = Self> {
+        self.wrapped.iter().map(|event| Self {
+            event_type: event.name,
+            versions: event.version_range(),
+            decode: event.decode,
+            ..self.clone()
+        })
     }
 
     /// Whether the consumer with this stored name has a call with a rate limit, or a handler that is not linked.

@@ -10,7 +10,7 @@ use super::explore::Run;
 use super::progress::{AttemptsBefore, Progress};
 use crate::app::{App, RunningApp};
 use crate::clock::Clock;
-use crate::domain::{DecodeError, DomainEvent, Envelope, Message, Metadata};
+use crate::domain::{DecodeError, Envelope, EventSet, Message, Metadata};
 use crate::handler::HandlerRegistration;
 use crate::saga::definition::SagaRegistration;
 use crate::service::{Service, store_write};
@@ -117,22 +117,23 @@ impl<DB: Backend> TestApp<DB> {
     /// # Errors
     /// [`TestError`] if the program has no handler for the event, or if a handler takes longer than a minute. A handler
     /// that fails is an error of [`handle_all`](Self::handle_all). To check failures, use [`Outbox::dead_letters`].
-    pub async fn deliver<E: DomainEvent>(&self, event: &Envelope<E>) -> Result<(), TestError> {
-        if HandlerRegistration::all().all(|handler| handler.event_type != E::NAME) {
+    pub async fn deliver<E: EventSet>(&self, event: &Envelope<E>) -> Result<(), TestError> {
+        let inner = event.event.__inner();
+        let name = inner.event_type();
+        if HandlerRegistration::all().all(|handler| handler.event_type != name) {
             return Err(TestError::new(format!(
-                "the test program has no handler for {}; if the handler is in a library, use an item of that library \
-                 in the test",
-                E::NAME
+                "the test program has no handler for {name}; if the handler is in a library, use an item of that \
+                 library in the test"
             )));
         }
         let message = Message {
             metadata: Metadata {
-                event_type: E::NAME.to_owned(),
-                schema_version: E::VERSION,
+                event_type: name.to_owned(),
+                schema_version: inner.schema_version(),
                 occurred_at: self.stored_time(event.metadata.occurred_at),
                 ..event.metadata.clone()
             },
-            payload: event.event.encode().map_err(TestError::of)?,
+            payload: inner.encode().map_err(TestError::of)?,
         };
         self.deliver_message(&message).await
     }
@@ -205,15 +206,16 @@ impl<DB: Backend> TestApp<DB> {
         }
     }
 
-    /// The events that the service has published, in the order in which they were raised.
+    /// The events that the service has published, in the order in which they were raised. For an enum that wraps events, it
+    /// returns those of all variants.
     ///
     /// # Errors
     /// [`DecodeError`] if `E` can't decode what the service has serialized.
-    pub fn published<E: DomainEvent>(&self) -> Result<Vec<Envelope<E>>, DecodeError> {
+    pub fn published<E: EventSet>(&self) -> Result<Vec<Envelope<E>>, DecodeError> {
         let messages = self.broker.published();
         let messages = messages.iter();
         messages
-            .filter(|message| message.metadata.event_type == E::NAME)
+            .filter(|message| E::__NAMES.contains(&&*message.metadata.event_type))
             .map(Envelope::open)
             .collect()
     }

@@ -4,7 +4,7 @@ use std::thread;
 
 use super::app::TestApp;
 use super::error::TestError;
-use crate::domain::{DomainEvent, Envelope};
+use crate::domain::{Envelope, EventSet};
 use crate::fault::{self, PlannedCrash};
 use crate::store::Backend;
 
@@ -128,7 +128,7 @@ impl<DB: Backend> TestApp<DB> {
     /// # Errors
     /// The errors of [`deliver`](Self::deliver) and [`handle_all`](Self::handle_all). Also [`TestError`] if no handler
     /// runs, because the event's idempotency key is not new, for example.
-    pub async fn deliver_with_crash<E: DomainEvent>(
+    pub async fn deliver_with_crash<E: EventSet>(
         &self,
         event: &Envelope<E>,
         crash: &Crash,
@@ -147,7 +147,7 @@ impl<DB: Backend> TestApp<DB> {
         if steps == 0 {
             return Err(TestError::new(format!(
                 "no handler has run for {}; use an event with a new idempotency key for each crash",
-                E::NAME
+                event.event.__inner().event_type()
             )));
         }
         let _ = crash.was_reached.set(steps >= step);

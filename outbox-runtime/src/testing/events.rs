@@ -5,7 +5,7 @@ use std::fmt;
 use serde_json::Value;
 
 use crate::clock::Clock;
-use crate::domain::{Aggregate, AnyEvent, DomainEvent, Envelope, MessageId, Metadata};
+use crate::domain::{Aggregate, AnyEvent, Envelope, EventSet, MessageId, Metadata};
 use crate::error::error_text;
 use crate::store::EncodedEvent;
 use crate::store::commit::storable::Strict;
@@ -21,9 +21,9 @@ pub struct RaisedEvent {
 }
 
 impl RaisedEvent {
-    /// Whether it is an event of the type `E`, whatever its payload.
-    pub fn is<E: DomainEvent>(&self) -> bool {
-        self.event_type == E::NAME
+    /// Whether it is an event of the type `E`, or one that the enum `E` wraps, whatever its payload.
+    pub fn is<E: EventSet>(&self) -> bool {
+        E::__NAMES.contains(&&*self.event_type)
     }
 
     fn new(event: &dyn AnyEvent) -> Self {
@@ -110,21 +110,21 @@ pub fn raised<A: Aggregate>(aggregate: &A) -> Vec<RaisedEvent> {
 ///
 /// # Panics
 /// If the event can't be stored, or is read back as another value.
-pub fn event<E: DomainEvent>(event: E) -> RaisedEvent {
-    RaisedEvent::new(&event)
+pub fn event<E: EventSet>(event: E) -> RaisedEvent {
+    RaisedEvent::new(event.__inner())
 }
 
 /// Puts an event into an envelope with a new message id, as if another service had published it.
 ///
 /// Pass it to [`TestApp::deliver`](super::TestApp::deliver), or call a handler with it. The event has no aggregate. To
 /// test with one, set [`Metadata::aggregate`].
-pub fn envelope<E: DomainEvent>(event: E) -> Envelope<E> {
+pub fn envelope<E: EventSet>(event: E) -> Envelope<E> {
     let clock = Clock::system();
     let message_id = MessageId::from_uuid(clock.new_id());
     let metadata = Metadata {
         message_id,
-        event_type: E::NAME.to_owned(),
-        schema_version: E::VERSION,
+        event_type: event.__inner().event_type().to_owned(),
+        schema_version: event.__inner().schema_version(),
         aggregate: None,
         correlation_id: message_id.to_string(),
         causation_id: None,

@@ -2,7 +2,7 @@ use std::sync::Mutex;
 
 use super::outbox::Outbox;
 use super::work::UnitOfWork;
-use crate::domain::{ContextError, DomainEvent, KeyScope, MessageContext, Tenants};
+use crate::domain::{ContextError, EventSet, KeyScope, MessageContext, Tenants};
 use crate::lock::lock;
 use crate::store::{Backend, Error};
 
@@ -31,11 +31,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// # Errors
     /// [`Error::Context`] if the tenant is invalid or the service has no [`Tenants`], and the errors of
     /// [`raise`](Self::raise).
-    pub fn raise_for_tenant<E: DomainEvent>(
-        &mut self,
-        tenant: &str,
-        event: E,
-    ) -> Result<(), Error> {
+    pub fn raise_for_tenant<E: EventSet>(&mut self, tenant: &str, event: E) -> Result<(), Error> {
         self.step.begin()?;
         let tenants = self
             .outbox
@@ -45,8 +41,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                 reason: "needs a declaration; call `OutboxBuilder::tenants`",
             })?;
         tenants.check_tenant(tenant)?;
-        self.stage.event_of_tenant(&event, tenants, tenant)?;
-        self.step.tracker.changed(E::NAME);
+        self.stage
+            .event_of_tenant(event.__inner(), tenants, tenant)?;
+        self.step.tracker.changed(event.__inner().event_type());
         self.step.finish();
         Ok(())
     }

@@ -11,7 +11,7 @@ use super::saga_effects::SagaEffects;
 use super::stage::Stage;
 use super::transaction::access::{Access, Link};
 use super::transaction::step::Step;
-use crate::domain::{CommitFlag, DomainEvent, HandledMessage, MessageContext};
+use crate::domain::{CommitFlag, EventSet, HandledMessage, MessageContext};
 use crate::service::{WriteTransaction, dead_connection};
 use crate::store::{self, Backend, Error, Table, WriteBatch};
 use crate::telemetry::trace_context;
@@ -175,10 +175,10 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     /// # Errors
     /// [`Error::Encode`] or [`Error::Key`] if the event can't be serialized, [`Error::Unstorable`] if it could
     /// not be read back, [`Error::MustRollBack`] after an earlier failure.
-    pub fn raise<E: DomainEvent>(&mut self, event: E) -> Result<(), Error> {
+    pub fn raise<E: EventSet>(&mut self, event: E) -> Result<(), Error> {
         self.step.begin()?;
-        self.stage.event(&event, None)?;
-        self.step.tracker.changed(E::NAME);
+        self.stage.event(event.__inner(), None)?;
+        self.step.tracker.changed(event.__inner().event_type());
         self.step.finish();
         Ok(())
     }
@@ -193,7 +193,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     /// # Errors
     /// [`Error::InvalidSequence`] if the sequences of the aggregate do not increase, and the errors of
     /// [`raise`](Self::raise).
-    pub fn raise_for<E: DomainEvent>(
+    pub fn raise_for<E: EventSet>(
         &mut self,
         aggregate_type: &'static str,
         aggregate_id: impl fmt::Display,
@@ -202,8 +202,8 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     ) -> Result<(), Error> {
         self.step.begin()?;
         let id = aggregate_id.to_string();
-        (self.stage).numbered_event(&event, aggregate_type, id, sequence)?;
-        self.step.tracker.changed(E::NAME);
+        (self.stage).numbered_event(event.__inner(), aggregate_type, id, sequence)?;
+        self.step.tracker.changed(event.__inner().event_type());
         self.step.finish();
         Ok(())
     }

@@ -11,6 +11,7 @@
 )]
 
 mod conflicts;
+mod event_enums;
 mod life;
 mod repairs;
 mod republish;

@@ -59,6 +59,11 @@ mod shadowed {
         }
     }
 
+    #[::outbox_runtime::domain_event(transparent, crate = "super::renamed")]
+    pub enum Events {
+        Only(::std::boxed::Box<Event>),
+    }
+
     #[::outbox_runtime::value_object(crate = "super::renamed")]
     pub struct Money {
         pub cents: ::core::primitive::i64,

@@ -16,6 +16,7 @@ mod aliases;
 mod compatibility;
 #[cfg(feature = "all-tests")]
 mod derives;
+mod event_enums;
 mod events;
 mod field_checks;
 mod handlers;

@@ -3,6 +3,7 @@
 mod archives;
 mod commands;
 mod crates;
+mod event_enums;
 mod late_events;
 mod lost_events;
 mod personal_data;
@@ -29,6 +30,7 @@ async fn outbox() -> TestResult<Outbox<Postgres>> {
 async fn with_tables(pool: PgPool) -> TestResult<PgPool> {
     for tables in [
         crates::TABLES,
+        event_enums::TABLES,
         personal_data::TABLES,
         read_models::TABLES,
         throughput::TABLES,

@@ -1,5 +1,6 @@
 //! Checks an app, and builds its parts.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
@@ -7,6 +8,7 @@ use futures_util::future::BoxFuture;
 use super::Setup;
 use super::brokers::BrokerPair;
 use crate::app::checks;
+use crate::app::checks::unreachable::warn_about_unreachable;
 use crate::app::checks::unused::warn_about_unused;
 use crate::app::checks::{conflicts, debezium, stored_values, tenants};
 use crate::app::error::AppError;
@@ -67,6 +69,7 @@ impl Setup {
         }
         if let (Some(_), Ok(handlers), Some(broker)) = (group, &mut handlers, &self.subscriber) {
             handlers.warn_about_keys();
+            warn_about_unreachable(handlers);
             conflicts::warn_about_timeouts(handlers, grace);
             // After all checks, because a program that can't start must not register its handlers. With a stricter
             // isolation level, two instances can conflict.
@@ -232,6 +235,9 @@ impl Setup {
         #[cfg(feature = "recurring")]
         problems.extend(self.check_schedules().await?);
         problems.sort_by_key(Problem::location);
+        // The function of an enum is a handler for each of its events, and all have the same problems.
+        let mut reported = BTreeSet::new();
+        problems.retain(|problem| reported.insert(problem.to_string()));
         Ok(problems)
     }
 

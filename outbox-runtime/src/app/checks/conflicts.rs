@@ -11,12 +11,20 @@ use crate::inbox::Handlers;
 
 /// The type name of an aggregate, and the events in its `events(..)`. `#[aggregate]` registers it.
 #[derive(Debug)]
-pub struct RaisedEvents(pub &'static str, pub &'static [&'static str]);
+pub struct RaisedEvents(pub &'static str, pub &'static [&'static [&'static str]]);
+
+impl RaisedEvents {
+    /// The names of the events. An enum that wraps events stands for all of them.
+    pub(super) fn names(&self) -> impl Iterator<Item = &'static str> {
+        self.1.iter().copied().flatten().copied()
+    }
+}
 
 inventory::collect!(RaisedEvents);
 
 pub(in crate::app) fn warn_about_topics(routing: &Routing) {
-    for RaisedEvents(aggregate, events) in inventory::iter::<RaisedEvents> {
+    for raised in inventory::iter::<RaisedEvents> {
+        let (aggregate, events) = (raised.0, Vec::from_iter(raised.names()));
         let topics = BTreeSet::from_iter(events.iter().map(|&one| routing.topics.get(one)));
         if topics.len() > 1 {
             warn!(

@@ -5,6 +5,7 @@ pub(super) mod debezium;
 pub(super) mod stored_values;
 pub(super) mod tables;
 pub(super) mod tenants;
+pub(crate) mod unreachable;
 pub(crate) mod unused;
 
 use std::collections::BTreeMap;

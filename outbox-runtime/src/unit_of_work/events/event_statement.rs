@@ -5,7 +5,7 @@ use std::time::{Duration, SystemTime};
 
 use super::schedule::{due_after, due_at};
 use super::system_time::from_system_time;
-use crate::domain::{DomainEvent, MessageContext};
+use crate::domain::{EventSet, MessageContext};
 use crate::store::{Backend, Error};
 use crate::telemetry::trace_context;
 use crate::unit_of_work::outbox::Outbox;
@@ -92,7 +92,7 @@ impl<DB: Backend> EventStatementBuilder<'_, DB> {
     /// `sequence` is the event's number within the aggregate, from 1. Take it from a version column, which the
     /// transaction increases by one for each event: `SET version = version + 1 .. RETURNING version`. That update locks
     /// the row until the commit, which keeps concurrent transactions in order.
-    pub fn raise_for<E: DomainEvent>(
+    pub fn raise_for<E: EventSet>(
         self,
         aggregate_type: &'static str,
         aggregate_id: impl fmt::Display,
@@ -100,23 +100,23 @@ impl<DB: Backend> EventStatementBuilder<'_, DB> {
         event: E,
     ) -> Self {
         let id = aggregate_id.to_string();
-        self.add(|stage| stage.numbered_event(&event, aggregate_type, id, sequence))
+        self.add(|stage| stage.numbered_event(event.__inner(), aggregate_type, id, sequence))
     }
 
     /// Adds an event without an aggregate. Such events have no guaranteed order.
-    pub fn raise<E: DomainEvent>(self, event: E) -> Self {
-        self.add(|stage| stage.event(&event, None))
+    pub fn raise<E: EventSet>(self, event: E) -> Self {
+        self.add(|stage| stage.event(event.__inner(), None))
     }
 
     /// Schedules an event without an aggregate. The delay begins when the statement runs.
-    pub fn raise_after<E: DomainEvent>(self, event: E, wait: Duration) -> Self {
-        self.add(|stage| stage.schedule(&event, due_after(wait)?))
+    pub fn raise_after<E: EventSet>(self, event: E, wait: Duration) -> Self {
+        self.add(|stage| stage.schedule(event.__inner(), due_after(wait)?))
     }
 
     /// Schedules an event without an aggregate, for a time of chrono, jiff or the crate `time`.
-    pub fn raise_at<E: DomainEvent>(self, event: E, at: impl TryInto<SystemTime>) -> Self {
+    pub fn raise_at<E: EventSet>(self, event: E, at: impl TryInto<SystemTime>) -> Self {
         let due = from_system_time(at).map(|at| due_at(&self.outbox.inner, at));
-        self.add(|stage| stage.schedule(&event, due?))
+        self.add(|stage| stage.schedule(event.__inner(), due?))
     }
 
     /// Creates the statement. Without events, it inserts nothing.

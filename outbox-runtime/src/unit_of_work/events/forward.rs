@@ -1,4 +1,4 @@
-use crate::domain::{DomainEvent, Envelope, ForwardError};
+use crate::domain::{Envelope, EventSet, ForwardError};
 use crate::store::{Backend, Error};
 use crate::unit_of_work::work::UnitOfWork;
 
@@ -31,11 +31,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// # Errors
     /// [`Error::Forward`] outside of a handler, for the envelope of another message, and for a second event. Also the
     /// errors of [`raise`](Self::raise).
-    pub fn forward<S, E: DomainEvent>(
-        &mut self,
-        source: &Envelope<S>,
-        event: E,
-    ) -> Result<(), Error> {
+    pub fn forward<S, E: EventSet>(&mut self, source: &Envelope<S>, event: E) -> Result<(), Error> {
         self.step.begin()?;
         let handled = self.handled.ok_or(ForwardError::OutsideHandler)?;
         let aggregate = handled.forwarded_aggregate(&source.metadata)?;
@@ -46,8 +42,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         let source_time = source
             .metadata
             .source_time_header(self.outbox.inner.test_time.offset());
-        self.stage.forward(&event, aggregate, source_time)?;
-        self.step.tracker.changed(E::NAME);
+        self.stage
+            .forward(event.__inner(), aggregate, source_time)?;
+        self.step.tracker.changed(event.__inner().event_type());
         self.step.finish();
         Ok(())
     }

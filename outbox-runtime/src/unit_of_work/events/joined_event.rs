@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::mem;
 use std::time::{Duration, SystemTime};
 
-use crate::domain::{DomainEvent, MessageContext};
+use crate::domain::{EventSet, MessageContext};
 use crate::store::{Backend, Error};
 use crate::unit_of_work::outbox::Outbox;
 use crate::unit_of_work::transaction::access::{Access, Link};
@@ -33,7 +33,7 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// # Cancel safety
     /// After a cancelled call, roll the transaction back.
-    pub async fn raise_in<E: DomainEvent>(
+    pub async fn raise_in<E: EventSet>(
         &self,
         transaction: &mut DB::Connection,
         context: MessageContext,
@@ -50,7 +50,7 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// # Cancel safety
     /// After a cancelled call, roll the transaction back.
-    pub async fn raise_after_in<E: DomainEvent>(
+    pub async fn raise_after_in<E: EventSet>(
         &self,
         transaction: &mut DB::Connection,
         context: MessageContext,
@@ -68,7 +68,7 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// # Cancel safety
     /// After a cancelled call, roll the transaction back.
-    pub async fn raise_at_in<E: DomainEvent>(
+    pub async fn raise_at_in<E: EventSet>(
         &self,
         transaction: &mut DB::Connection,
         context: MessageContext,
@@ -86,7 +86,7 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// # Cancel safety
     /// After a cancelled call, roll the transaction back.
-    pub async fn raise_for_in<E: DomainEvent>(
+    pub async fn raise_for_in<E: EventSet>(
         &self,
         transaction: &mut DB::Connection,
         context: MessageContext,

@@ -2,7 +2,7 @@ use std::time::Duration;
 
 use time::OffsetDateTime;
 
-use crate::domain::{DomainEvent, KeyLookup};
+use crate::domain::{DomainEvent, EventSet, KeyLookup};
 use crate::service::Service;
 use crate::store::{Backend, Due, Error, REPEATED_KEY, in_utc};
 use crate::unit_of_work::work::UnitOfWork;
@@ -38,7 +38,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// operation or the commit returns [`Error::DuplicateEvent`], unless this unit of work has cancelled the key.
     // For another type of time, rustc shows the line with the name. A generic argument would break calls with `.into()`.
     #[rustfmt::skip]
-    pub fn raise_at<E: DomainEvent>( // for chrono, jiff or `SystemTime`, call `raise_at_time`
+    pub fn raise_at<E: EventSet>( // for chrono, jiff or `SystemTime`, call `raise_at_time`
         &mut self, event: E, at: OffsetDateTime,
     ) -> Result<(), Error> {
         self.schedule(&event, due_at(&self.outbox.inner, at))
@@ -49,7 +49,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///
     /// # Errors
     /// [`Error::TooFarAhead`], and the errors of [`raise_at`](Self::raise_at).
-    pub fn raise_after<E: DomainEvent>(&mut self, event: E, wait: Duration) -> Result<(), Error> {
+    pub fn raise_after<E: EventSet>(&mut self, event: E, wait: Duration) -> Result<(), Error> {
         self.schedule(&event, due_after(wait)?)
     }
 
@@ -64,7 +64,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// # Cancel safety
     /// See [`UnitOfWork`].
     #[rustfmt::skip]
-    pub async fn reschedule_at<E: DomainEvent>( // for chrono, jiff or `SystemTime`, call `reschedule_at_time`
+    pub async fn reschedule_at<E: EventSet>( // for chrono, jiff or `SystemTime`, call `reschedule_at_time`
         &mut self, event: E, at: OffsetDateTime,
     ) -> Result<bool, Error> {
         let is_replaced = self.cancel_scheduled_event(&event).await?;
@@ -91,7 +91,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///
     /// # Cancel safety
     /// See [`UnitOfWork`].
-    pub async fn reschedule_after<E: DomainEvent>(
+    pub async fn reschedule_after<E: EventSet>(
         &mut self,
         event: E,
         wait: Duration,
@@ -128,17 +128,13 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///
     /// # Cancel safety
     /// See [`UnitOfWork`].
-    pub async fn cancel_scheduled_event<E: DomainEvent>(
-        &mut self,
-        event: &E,
-    ) -> Result<bool, Error> {
+    pub async fn cancel_scheduled_event<E: EventSet>(&mut self, event: &E) -> Result<bool, Error> {
         self.step.begin()?;
-        let key = event.business_key()?;
-        let key = key.ok_or(Error::NoBusinessKey {
-            event_type: E::NAME,
-        })?;
+        let event_type = event.__inner().event_type();
+        let key = event.__inner().business_key()?;
+        let key = key.ok_or(Error::NoBusinessKey { event_type })?;
         self.step.finish();
-        self.cancel(E::NAME, KeyLookup::exact(key)).await
+        self.cancel(event_type, KeyLookup::exact(key)).await
     }
 
     /// Like [`cancel_scheduled_event`](Self::cancel_scheduled_event), with the key as text.
@@ -200,11 +196,11 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         Ok(is_cancelled)
     }
 
-    fn schedule<E: DomainEvent>(&mut self, event: &E, due: Due) -> Result<(), Error> {
+    fn schedule<E: EventSet>(&mut self, event: &E, due: Due) -> Result<(), Error> {
         self.step.begin()?;
-        self.stage.schedule(event, due)?;
+        self.stage.schedule(event.__inner(), due)?;
         self.has_scheduled = true;
-        self.step.tracker.changed(E::NAME);
+        self.step.tracker.changed(event.__inner().event_type());
         self.step.finish();
         Ok(())
     }

@@ -5,7 +5,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use time::{Duration, OffsetDateTime};
 
-use crate::domain::{DomainEvent, Metadata};
+use crate::domain::{EventSet, Metadata};
 use crate::store::{Backend, Error};
 use crate::unit_of_work::outbox::Outbox;
 use crate::unit_of_work::work::UnitOfWork;
@@ -16,7 +16,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///
     /// # Errors
     /// The errors of [`raise_at`](Self::raise_at).
-    pub fn raise_at_time<E: DomainEvent>(
+    pub fn raise_at_time<E: EventSet>(
         &mut self,
         event: E,
         at: impl TryInto<SystemTime>,
@@ -31,7 +31,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///
     /// # Cancel safety
     /// See [`UnitOfWork`].
-    pub async fn reschedule_at_time<E: DomainEvent>(
+    pub async fn reschedule_at_time<E: EventSet>(
         &mut self,
         event: E,
         at: impl TryInto<SystemTime>,

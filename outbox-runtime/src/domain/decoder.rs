@@ -1,6 +1,6 @@
 use std::ops::RangeInclusive;
 
-use crate::domain::{DecodeError, DomainEvent};
+use super::event::{DecodeError, DomainEvent};
 
 /// Decodes the payloads of an event type. With the feature `contracts`, `#[domain_event]` registers it.
 #[derive(Debug)]
@@ -21,6 +21,11 @@ impl EventDecoder {
             versions: E::OLDEST_VERSION..=E::VERSION,
             decode: |version, payload| E::decode(version, payload).map(drop),
         }
+    }
+
+    /// The oldest and the newest version.
+    pub const fn version_range(&self) -> (u32, u32) {
+        (*self.versions.start(), *self.versions.end())
     }
 
     /// The decoders of all event types in the program.

@@ -16,6 +16,7 @@ mod saga;
 mod saga_checks;
 mod sequence;
 mod signature;
+mod stored_as;
 mod transaction_end;
 
 pub use std::borrow::{Cow, ToOwned};
@@ -95,6 +96,7 @@ pub use self::signature::{
     BareEvent, BatchElement, CallOutput, CheckedType, EventArgument, HandlerOutput, StateArgument,
     StateValue, UnitOfWorkArgument, has_stores_bound,
 };
+pub use self::stored_as::StoredAs;
 pub use self::transaction_end::TransactionEnd;
 pub use crate::__handler_entries as handler_entries;
 pub use crate::__with_mysql as with_mysql;

@@ -12,7 +12,7 @@ use crate::runtime_path::RuntimePath;
 use super::type_shape::{Shape, is_basic};
 use super::{Column, ColumnKind, Role, error_span, unraw};
 
-const INSIDE: &str = "it lacks the type inside of this value object; write `i16`, `i32` or `i64` in its `stored_as`, or change the newtype";
+const INSIDE: &str = "it lacks the type inside of this value object; write a column's type in its attribute, such as `stored_as = i32`; a newtype then converts with `TryFrom` and `From`";
 
 /// The checks of a struct's columns.
 pub(crate) struct FieldChecks {

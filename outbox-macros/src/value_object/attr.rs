@@ -1,7 +1,7 @@
 //! `#[value_object]` on the struct, and `#[value_object(json)]` and others on its fields.
 
 use proc_macro2::TokenStream;
-use syn::Ident;
+use syn::{Ident, Item, Type};
 
 use crate::attribute::{Arguments, Syntax, hints};
 use crate::diagnostics::Diagnostics;
@@ -21,7 +21,7 @@ const SYNTAX: Syntax = Syntax {
     remedies: &[
         (
             "stored_as",
-            "write the column's type without quotes: `stored_as = i32` for the discriminant, or `stored_as = String` for the variant's name",
+            "write the Rust type of the column without quotes, such as `stored_as = i32` or `stored_as = String`",
         ),
         (
             "children",
@@ -59,8 +59,12 @@ pub(super) struct ValueObjectAttribute {
     pub(super) wraps_children: bool,
     /// Whether an invalid key may stand for `children`.
     pub(super) may_wrap_children: bool,
-    /// `String`, or an integer type.
+    /// `stored_as` on an enum: `String`, or an integer type.
     pub(super) stored_as: Option<Ident>,
+    /// `stored_as` on a struct.
+    pub(super) converts_to: Option<Type>,
+    /// Whether `stored_as` is there, or an invalid key may stand for it.
+    pub(super) may_convert: bool,
     pub(super) rename_all: String,
     pub(super) runtime: RuntimePath,
 }
@@ -71,7 +75,7 @@ impl ValueObjectAttribute {
         self.stored_as.as_ref().filter(|ty| *ty != "String")
     }
 
-    pub(super) fn read(tokens: TokenStream, diagnostics: &Diagnostics) -> Self {
+    pub(super) fn read(tokens: TokenStream, item: &Item, diagnostics: &Diagnostics) -> Self {
         let arguments = Arguments::parse(tokens, &SYNTAX, diagnostics);
         let wraps_children = arguments.flag("children").is_some();
         if wraps_children {
@@ -83,15 +87,39 @@ impl ValueObjectAttribute {
                 diagnostics,
             );
         }
+        let (stored_as, converts_to) = match item {
+            Item::Enum(_) => (read_stored_as(&arguments, diagnostics), None),
+            _ => (None, read_converts_to(&arguments, diagnostics)),
+        };
         Self {
             wraps_children,
             may_wrap_children: !arguments.is_missing("children"),
-            stored_as: read_stored_as(&arguments, diagnostics),
+            stored_as,
+            converts_to,
+            may_convert: !arguments.is_missing("stored_as"),
             is_id: arguments.flag("id").is_some(),
             rename_all: read_rule(&arguments, diagnostics),
             runtime: read_runtime(&arguments, diagnostics),
         }
     }
+}
+
+fn read_converts_to(arguments: &Arguments, diagnostics: &Diagnostics) -> Option<Type> {
+    let ty = arguments
+        .get("stored_as")?
+        .assigned(diagnostics, "a type")?;
+    let is_borrowed = match &ty {
+        Type::Reference(_) | Type::Slice(_) => true,
+        Type::Path(path) => path.path.is_ident("str"),
+        _ => false,
+    };
+    if is_borrowed {
+        diagnostics.error(
+            &ty,
+            "a load needs an owned type; write `stored_as = String` or `stored_as = Vec<u8>`",
+        );
+    }
+    Some(ty)
 }
 
 fn read_stored_as(arguments: &Arguments, diagnostics: &Diagnostics) -> Option<Ident> {

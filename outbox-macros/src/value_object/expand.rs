@@ -10,7 +10,7 @@ use crate::item::{
 use crate::runtime_path::RuntimePath;
 
 use super::model::{Kind, ValueObject};
-use super::{enum_code, one_column};
+use super::{converted, enum_code, one_column};
 
 /// The code that depends on the kind of value object.
 pub(super) struct Body {
@@ -30,8 +30,12 @@ pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> Token
         columns,
         integer,
     } = value_object;
-    let (body, fields): (_, Vec<_>) = match kind {
-        Kind::Enum(variants) => {
+    let (body, fields): (_, Vec<_>) = match (kind, columns.as_slice()) {
+        (Kind::Converted(stored), [column]) => (
+            converted::body(ident, stored, column, runtime),
+            vec![column],
+        ),
+        (Kind::Enum(variants), _) => {
             let fields = variants
                 .iter()
                 .flat_map(|variant| &variant.fields)
@@ -53,9 +57,10 @@ pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> Token
         types,
     } = body;
     let has_own_column = !matches!(kind, Kind::Struct { .. });
+    let is_newtype = matches!(kind, Kind::Newtype | Kind::Converted(_));
     let named = columns
         .iter()
-        .filter(|column| column.kind != ColumnKind::Embedded && !matches!(kind, Kind::Newtype));
+        .filter(|column| column.kind != ColumnKind::Embedded && !is_newtype);
     let names = named.map(|column| &column.name);
     let label = matches!(kind, Kind::Enum(_)).then(|| quote!(1));
     let counts = columns

@@ -1,6 +1,7 @@
 //! `#[value_object]`.
 
 mod attr;
+mod converted;
 mod enum_code;
 mod expand;
 mod model;
@@ -26,7 +27,7 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
         Err(error) => return output::unparsable(tokens, &error),
     };
     let diagnostics = Diagnostics::new();
-    let attribute = ValueObjectAttribute::read(arguments, &diagnostics);
+    let attribute = ValueObjectAttribute::read(arguments, &item, &diagnostics);
     if attribute.wraps_children {
         return wrapper::expand(&item, &attribute.runtime, diagnostics);
     }
@@ -48,7 +49,7 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
         || {
             let mut stubs = fallback::value_object(&item, attribute.is_id, &attribute.runtime);
             stubs.extend(
-                validate::needs_column_traits(&item)
+                validate::needs_column_traits(&item, &attribute)
                     .map(|ident| one_column::stubs(ident, &attribute.runtime)),
             );
             if attribute.may_wrap_children {

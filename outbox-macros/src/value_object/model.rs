@@ -1,6 +1,6 @@
 //! The data from which the code of a value object is generated.
 
-use syn::Ident;
+use syn::{Ident, Type};
 
 use crate::item::Column;
 
@@ -17,7 +17,12 @@ pub(super) struct ValueObject {
 }
 
 pub(super) enum Kind {
-    Struct { is_id: bool, rename_all: String },
+    Struct {
+        is_id: bool,
+        rename_all: String,
+    },
     Newtype,
+    /// A newtype with this type in `stored_as`. Its column has the type of the newtype itself.
+    Converted(Box<Type>),
     Enum(Vec<Variant>),
 }

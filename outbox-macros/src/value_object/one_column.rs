@@ -112,7 +112,7 @@ pub(super) fn stubs(ident: &Ident, runtime: &RuntimePath) -> TokenStream {
 }
 
 /// `encoded` is a reference to the `stored` type, and `decoded` converts `__stored`.
-fn implement(
+pub(super) fn implement(
     ident: &Ident,
     stored: &TokenStream,
     or_compatible: &TokenStream,

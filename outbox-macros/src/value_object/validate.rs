@@ -1,7 +1,7 @@
 //! Checks a value object and reports errors.
 
 use syn::spanned::Spanned;
-use syn::{Attribute, Fields, Ident, Item, ItemStruct, Meta};
+use syn::{Attribute, Fields, Ident, Item, ItemStruct, Meta, Type, parse_quote};
 
 use crate::attribute::Arguments;
 use crate::diagnostics::Diagnostics;
@@ -21,6 +21,16 @@ pub(super) fn validate(
 ) -> Option<ValueObject> {
     let (is_id, rename_all) = (attribute.is_id, attribute.rename_all.clone());
     let (ident, generics, attributes, (kind, columns)) = match item {
+        Item::Struct(item) if attribute.converts_to.is_some() => {
+            let stored = attribute.converts_to.as_ref()?;
+            let columns = read_converted(item, stored, attribute, diagnostics)?;
+            (
+                &item.ident,
+                &item.generics,
+                &item.attrs[..],
+                (Kind::Converted(Box::new(stored.clone())), columns),
+            )
+        }
         Item::Struct(item) if matches!(item.fields, Fields::Named(_)) => {
             let columns = read_struct(item, is_id, diagnostics);
             (
@@ -64,14 +74,8 @@ pub(super) fn validate(
             "`#[value_object]` already stores this type in a column; remove one of them",
         );
     }
-    match (item, &attribute.stored_as) {
-        (Item::Enum(item), _) if attribute.integer().is_some() => {
-            variants::check_integers(item, diagnostics)
-        }
-        (Item::Struct(_), Some(ty)) => {
-            diagnostics.error(ty, "`stored_as` works only on an enum; remove it")
-        }
-        _ => {}
+    if let (Item::Enum(item), Some(_)) = (item, attribute.integer()) {
+        variants::check_integers(item, diagnostics);
     }
     Some(ValueObject {
         integer: attribute.integer().cloned(),
@@ -82,9 +86,14 @@ pub(super) fn validate(
 }
 
 /// The name of an item that a field may use as one column, unless sqlx's derive provides for that.
-pub(super) fn needs_column_traits(item: &Item) -> Option<&Ident> {
+pub(super) fn needs_column_traits<'a>(
+    item: &'a Item,
+    attribute: &ValueObjectAttribute,
+) -> Option<&'a Ident> {
     let (ident, generics, attributes) = match item {
-        Item::Struct(item) if matches!(item.fields, Fields::Unnamed(_)) => {
+        Item::Struct(item)
+            if matches!(item.fields, Fields::Unnamed(_)) || attribute.may_convert =>
+        {
             (&item.ident, &item.generics, &item.attrs)
         }
         Item::Enum(item) => (&item.ident, &item.generics, &item.attrs),
@@ -130,6 +139,29 @@ fn read_newtype(item: &ItemStruct, rename_all: &str, diagnostics: &Diagnostics) 
         )
     };
     item.fields.iter().map(read).collect()
+}
+
+fn read_converted(
+    item: &ItemStruct,
+    stored: &Type,
+    attribute: &ValueObjectAttribute,
+    diagnostics: &Diagnostics,
+) -> Option<Vec<Column>> {
+    if item.fields.len() != 1 {
+        diagnostics.error(stored, "`stored_as` needs an enum or a struct with one field; remove it here, and write it on a newtype for each field that needs a conversion");
+        return None;
+    }
+    if attribute.is_id {
+        diagnostics.error(stored, "a composite id can't have `stored_as`; remove `id`, because a newtype with `Display` is already a valid id");
+        return None;
+    }
+    let ident = &item.ident;
+    let mut columns = read_newtype(item, &attribute.rename_all, diagnostics);
+    for column in &mut columns {
+        column.field.set_span(stored.span());
+        column.ty = parse_quote!(#ident);
+    }
+    Some(columns)
 }
 
 fn read_struct(item: &ItemStruct, is_id: bool, diagnostics: &Diagnostics) -> Vec<Column> {

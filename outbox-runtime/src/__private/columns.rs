@@ -18,7 +18,7 @@ use crate::store::{
 #[diagnostic::on_unimplemented(
     message = "`{Self}` can't be stored in a column on `{DB}`",
     label = "sqlx's `Type`, `Encode` or `Decode` is missing",
-    note = "a newtype or an enum without data needs `#[value_object]`; for other types, write `#[aggregate(json)]`, `embed` or `skip` on the field",
+    note = "a newtype or an enum without data needs `#[value_object]`, with `stored_as` if no column has its inner type; for other types, write `#[aggregate(json)]`, `embed` or `skip` on the field",
     note = "code that is generic over the database needs a bound such as `DB: Stores<Order>`"
 )]
 pub trait ColumnValue<DB: Database>:

@@ -267,9 +267,13 @@ macro_rules! problems {
 
 #[rustfmt::skip]
 macro_rules! remedy {
+    (NEWTYPE) => { "; a newtype can keep its inner type with `stored_as`" };
+    (INTEGER, "value_object") => { concat!(remedy!(INTEGER, ""), remedy!(NEWTYPE)) };
     (INTEGER, $attribute:tt) => { "no column has this integer type; use `i64` or `i32`" };
+    (TEXT, "value_object") => { concat!(remedy!(TEXT, ""), remedy!(NEWTYPE)) };
     (TEXT, $attribute:tt) => { "no column has this type; use `String`" };
     (REFERENCE, $attribute:tt) => { "a reference can't be loaded; use an owned type, such as `String`" };
+    (TIME, "value_object") => { concat!(remedy!(TIME, ""), remedy!(NEWTYPE)) };
     (TIME, $attribute:tt) => { "use `time::OffsetDateTime` for a time and an `i64` for a duration, or enable sqlx's feature `chrono` for chrono's types" };
     (DECIMAL, $attribute:tt) => { "store cents in an `i64`, or enable sqlx's feature `rust_decimal` or `bigdecimal` on PostgreSQL" };
     (TRANSIENT, "value_object") => { "its type is not data; move the field out of the value object" };
@@ -280,10 +284,11 @@ macro_rules! remedy {
     (CHILDREN, "value_object") => { "a value object can't have children; write `#[value_object(json)]` on it, or `#[value_object(children)]` on a struct that only wraps the list" };
     (CHILDREN, $attribute:tt) => { concat!("children have their own table; write `#[", $attribute, "(children = \"table\")]` on a `Vec` or an `Option` of them") };
     (VALUE_OBJECT, $attribute:tt) => { concat!("a value object has its own columns; write `#[", $attribute, "(embed)]` on it") };
-    (ONE_COLUMN, $attribute:tt) => { "no column has the type inside of this value object; write `i16`, `i32` or `i64` in its `stored_as`, or change the newtype" };
+    (ONE_COLUMN, $attribute:tt) => { "no column has the type inside of this value object; write a column's type in its attribute, such as `stored_as = i32`; a newtype then converts with `TryFrom` and `From`" };
     (AGGREGATE, $attribute:tt) => { "an aggregate is stored separately; store its id instead" };
     (ROOT, $attribute:tt) => { "only an aggregate has a root, and only one; remove this field" };
     (ID, $attribute:tt) => { concat!("declare the id with `typed_id!` around an `i64`, a `String` or a `Uuid`; for several columns, write `#[value_object(id)]` on a struct and `#[", $attribute, "(embed)]` here") };
+    (OTHER, "value_object") => { concat!("write `#[value_object]` on its type, and `#[value_object(embed)]` here if that has several columns; or write `#[value_object(json)]`", remedy!(NEWTYPE)) };
     (OTHER, $attribute:tt) => { concat!("write `#[value_object]` on its type, and `#[", $attribute, "(embed)]` here if that has several columns; or write `#[", $attribute, "(json)]`") };
 }
 

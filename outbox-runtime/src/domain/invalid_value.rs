@@ -64,6 +64,11 @@ impl InvalidValue {
         )
     }
 
+    /// The error for a column whose value the newtype with this name refuses.
+    pub(crate) fn refused_by(newtype: &str) -> Self {
+        Self::new(format!("the `TryFrom` of `{newtype}` refuses the value"))
+    }
+
     /// Says where the value is stored.
     pub(crate) fn set_place(&mut self, place: String) {
         self.details.extend([" (", &place, ")"]);

@@ -11,6 +11,7 @@ mod child_columns;
 mod children;
 mod common_tables;
 mod conflicts;
+mod converted_values;
 mod crashes;
 mod equal_columns;
 mod finding;

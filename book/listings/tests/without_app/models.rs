@@ -21,6 +21,29 @@ pub enum Visibility {
 }
 // ANCHOR_END: integers
 
+// ANCHOR: converted
+#[value_object(stored_as = i16)]
+#[derive(Clone)]
+pub struct Rating(u8);
+
+impl TryFrom<i16> for Rating {
+    type Error = &'static str;
+
+    fn try_from(stars: i16) -> Result<Self, Self::Error> {
+        match u8::try_from(stars) {
+            Ok(stars @ 1..=5) => Ok(Self(stars)),
+            _ => Err("a rating has 1 to 5 stars"),
+        }
+    }
+}
+
+impl From<Rating> for i16 {
+    fn from(rating: Rating) -> Self {
+        rating.0.into()
+    }
+}
+// ANCHOR_END: converted
+
 #[value_object(children)]
 pub struct Comments(Vec<Comment>);
 

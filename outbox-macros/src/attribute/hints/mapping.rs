@@ -226,7 +226,7 @@ pub(crate) const VALUE_OBJECT: Hints = &[
     ),
     (
         "repr as sql_type",
-        "write `stored_as = i32` to store an enum as an integer, or remove this key to store it as text",
+        "write `stored_as = i32` to store an enum or a newtype as an integer; without it, an enum is stored as text",
     ),
     (
         "type_name pg_enum",
@@ -237,8 +237,8 @@ pub(crate) const VALUE_OBJECT: Hints = &[
         "write `#[aggregate(embed)]` on the aggregate's field",
     ),
     (
-        "validate try_from",
-        "validate in your constructor; a load does not call it",
+        "validate try_from into",
+        "write the column's type, such as `stored_as = i32`, on a newtype; a load then calls its `TryFrom`",
     ),
     ("primary_key composite key", "write `id` for a composite id"),
     (
@@ -369,7 +369,7 @@ pub(crate) const COLUMN: Hints = &[
     ),
     (
         "stored_as repr",
-        "write `#[value_object(stored_as = i32)]` on the enum that is the field's type",
+        "write `#[value_object(stored_as = i32)]` on the enum or newtype that is the field's type",
     ),
     (
         "encrypt encrypted personal pii",

@@ -55,6 +55,15 @@ impl UnstorableValue {
         }
     }
 
+    /// The error for a newtype that refuses its own stored value.
+    pub(crate) fn refused_by(newtype: &str) -> Self {
+        Self {
+            subject: format!("the value object `{newtype}`"),
+            place: "in a column",
+            loss: Loss::Unreadable("its `TryFrom` refuses the result of its `From`".to_owned()),
+        }
+    }
+
     /// Adds the aggregate to the error of a field.
     pub(crate) fn of_aggregate(mut self, aggregate_type: &str) -> Self {
         self.subject = format!("{} of {aggregate_type}", self.subject);

@@ -1,0 +1,14 @@
+#![deny(deprecated)] // the warnings of `cargo check`; `cargo build` fails on the aggregate's field
+use outbox_runtime::prelude::*;
+
+#[value_object]
+struct Estimate(std::time::Duration);
+
+#[aggregate(table = "tasks")]
+struct Task {
+    id: i64,
+    estimate: Estimate,
+    root: AggregateRoot,
+}
+
+fn main() {}

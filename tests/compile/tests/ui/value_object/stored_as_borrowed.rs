@@ -1,0 +1,14 @@
+use outbox_runtime::prelude::*;
+
+#[value_object(stored_as = &str)]
+#[derive(Clone)]
+struct Hours(u16);
+
+#[aggregate(table = "tasks")]
+struct Task {
+    id: i64,
+    estimate: Hours,
+    root: AggregateRoot,
+}
+
+fn main() {}

@@ -59,7 +59,7 @@ pub use crate::store::{
     AggregateRows, AsRow, Backend, Change, Child, ChildList, ChildRow, ChildTable, Children,
     Collection, ColumnNames, ColumnRole, ColumnTypes, CompositeId, CustomPersistence, EnumLabels,
     GeneratedId, IdPart, IdSource, Nodes, Output, Persist, RowLock, Table, TableMapping, UniqueKey,
-    ValueObject, ValueObjectRow, Values, add_nodes, load_mapped, renamed, require_values,
+    ValueObject, ValueObjectRow, Values, Variants, add_nodes, load_mapped, renamed, require_values,
 };
 pub use crate::unit_of_work::UnitOfWork;
 pub use sqlx::error::BoxDynError;

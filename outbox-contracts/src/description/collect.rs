@@ -58,6 +58,12 @@ impl Description {
         self.add_declarations(&mut service)?;
         service.events = self.events(&service);
         finish_handlers(&mut service);
+        if format < Format::Third {
+            service
+                .aggregates
+                .values_mut()
+                .for_each(|one| one.required.clear());
+        }
         if format == Format::First {
             service.numbers.clear();
             service
@@ -140,6 +146,7 @@ impl Description {
                 aggregate.mappings.entry(table).or_default().insert(mapping);
             }
             for column in mapped().flat_map(self.app.columns) {
+                add_required(aggregate, &column);
                 let fields = column_fields(&column);
                 aggregate
                     .tables
@@ -284,6 +291,25 @@ fn column_fields(column: &ColumnFacts) -> Fields {
         .into_iter()
         .map(|(path, field)| (format!("{name}.{path}"), field));
     content.chain([(name.clone(), own)]).collect()
+}
+
+fn add_required(aggregate: &mut Aggregate, column: &ColumnFacts) {
+    let (table, name) = (column.table.clone(), column.name);
+    let Some(variants) = column.variants else {
+        if column.is_nullable && !column.is_option {
+            let required = aggregate.required.entry(table).or_default();
+            required.unless_none.insert(name.to_owned());
+        }
+        return;
+    };
+    let by_label = &mut aggregate.required.entry(table).or_default().by_label;
+    let label_column = variants.label_column.clone().unwrap_or_default();
+    let labels = by_label.entry(label_column).or_default();
+    let is_optional = variants.is_embedded && column.is_option;
+    for &(label, needs_field) in variants.labels {
+        let columns = labels.entry(label.to_owned()).or_default();
+        columns.extend((needs_field && !is_optional).then(|| name.to_owned()));
+    }
 }
 
 /// Returns `None` for the handlers of a saga.

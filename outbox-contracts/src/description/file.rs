@@ -19,14 +19,17 @@ pub(super) type Numbers = BTreeMap<String, i128>;
 /// The arguments that select and order the rows of an aggregate, or of one field with `children`.
 pub(super) type Mapping = BTreeMap<String, String>;
 
-#[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Format {
     /// It lacks mappings, numbers, older states, and the defaults of a type without a sample.
     #[serde(rename = "outbox-contracts/1")]
     First,
-    #[default]
+    /// It lacks the required columns of value objects.
     #[serde(rename = "outbox-contracts/2")]
     Second,
+    #[default]
+    #[serde(rename = "outbox-contracts/3")]
+    Third,
 }
 
 #[derive(Default, Serialize, Deserialize)]
@@ -95,8 +98,23 @@ pub(super) struct Aggregate {
     /// The mappings of each table.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) mappings: BTreeMap<String, BTreeSet<Mapping>>,
+    /// For each table, the columns that only some of its rows need.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) required: BTreeMap<String, Required>,
     #[serde(default, skip_serializing_if = "Names::is_empty")]
     pub(super) raises: Names,
+}
+
+/// The columns of a table in which `NULL` can fail a load, depending on the rest of the row.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Required {
+    /// For the column of each enum with data, what each of its labels needs.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) by_label: BTreeMap<String, BTreeMap<String, Names>>,
+    /// What an optional value object needs, unless all of its columns are `NULL`.
+    #[serde(default, skip_serializing_if = "Names::is_empty")]
+    pub(super) unless_none: Names,
 }
 
 #[derive(Default, Serialize, Deserialize)]

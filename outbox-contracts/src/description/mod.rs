@@ -35,7 +35,7 @@ use crate::files::{self, Update};
 /// | external call | an incompatible answer; a change to `on_unknown = repeat`; a call that is added to an existing handler, or has `start` |
 /// | saga, timeout | another correlation; a removed method; a stored state that no version can decode |
 /// | event | another business key; incompatible fields; a removed version |
-/// | aggregate | another table, column, column type, id format, enum label or enum number; incompatible JSON in a column; an event that moves to another aggregate |
+/// | aggregate | another table, column, column type, id format, enum label or enum number; a field of a variant or an optional value object that becomes required in an existing column; incompatible JSON in a column; an event that moves to another aggregate |
 /// | table | another id, `sequence`, `archive`, `read_only`, `parent`, `references`, `discriminator`, `position` or `order_by` |
 /// | schedule | nothing else |
 /// | consumer group | another schema or prefix of the outbox; tenants whose header or keys change |

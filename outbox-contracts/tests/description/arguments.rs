@@ -57,6 +57,7 @@ const DESCRIBED: &[(&str, &str, &str)] = &[
     ("value_object", "rename", "labels_renamed"),
     ("value_object", "rename_all", "labels_case"),
     ("value_object", "stored_as", "numbers_moved"),
+    ("value_object", "stored_as", "cents_as_text"),
 ];
 
 /// An attribute, its other arguments, and why they need no rule of their own.

@@ -44,6 +44,19 @@ async fn a_file_of_the_first_format_passes_until_it_is_written_again() {
     assert_ne!(text(&folder), file);
 }
 
+/// Version 0.1.25 has written the file.
+#[tokio::test]
+async fn a_file_of_the_second_format_passes_until_it_is_written_again() {
+    let file = include_str!("second_format.json");
+    let folder = tempdir().unwrap();
+    fs::write(folder.path().join("service.json"), file).unwrap();
+    shop("done", &folder).run(Mode::Check).unwrap();
+    shop("done", &folder).run(Mode::Write).unwrap();
+    assert_eq!(text(&folder), text(&written("done")));
+    let found = dangers(shop("done_sprint", &folder).run(Mode::Check));
+    assert_eq!(found.len(), 1);
+}
+
 #[tokio::test]
 async fn rust_names_and_order_are_not_in_the_file() {
     for (old, new) in [("base", "rust_names"), ("order", "order_pinned")] {
@@ -99,7 +112,7 @@ async fn line_ends_are_ignored_and_a_damaged_file_is_kept() {
         (format!("<<<<<<< HEAD\n{valid}"), "merge conflict"),
         (String::new(), "is invalid"),
         (valid.replace("consumers", "consumer"), "unknown field"),
-        (valid.replace("contracts/2", "contracts/3"), "upgrade"),
+        (valid.replace("contracts/3", "contracts/4"), "upgrade"),
     ] {
         fs::write(&path, &damaged).unwrap();
         assert_error(shop("base", &folder).run(Mode::Write), part);
@@ -110,7 +123,7 @@ async fn line_ends_are_ignored_and_a_damaged_file_is_kept() {
 #[tokio::test]
 async fn no_random_edit_passes_or_panics() {
     let mut rng = outbox_test_support::rng();
-    for release in ["v2", "lines", "step", "order", "call", "level"] {
+    for release in ["v2", "lines", "step", "order", "call", "level", "done"] {
         let folder = written(release);
         let valid = text(&folder).into_bytes();
         for _ in 0..100 {

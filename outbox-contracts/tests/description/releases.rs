@@ -133,6 +133,41 @@ macro_rules! priority {
     ($($variants:tt)*) => { #[value_object(stored_as = i16)] pub enum Priority { $($variants)* } };
 }
 
+/// An order whose state has these variants, beside one that needs both `release` and `sprint`.
+macro_rules! progress {
+    ($($variants:tt)*) => {
+        #[value_object] pub enum Progress { $($variants)*, Planned, Committed { release: i64, sprint: i64 } }
+        row!(#[aggregate(embed, prefix = "")] progress: Progress);
+    };
+}
+
+/// A child whose variant `Done` has these fields, beside one with an embedded value object.
+macro_rules! priced {
+    ($($fields:tt)*) => {
+        #[value_object] pub struct Money { cents: i64, note: Option<String> }
+        #[value_object] pub enum Step { Done { $($fields)* }, Offered { #[value_object(embed)] price: Money }, Open }
+        row!(#[aggregate(children = "steps")] steps: Vec<Step>);
+    };
+}
+
+/// An order with an optional address.
+macro_rules! address {
+    ($($fields:tt)*) => {
+        #[value_object] pub struct Address { city: String, $($fields)* }
+        row!(#[aggregate(embed)] to: Option<Address>);
+    };
+}
+
+/// An order whose `cents` are a newtype with this stored type.
+macro_rules! converted {
+    ($stored:ty) => {
+        #[value_object(stored_as = $stored)] #[derive(Clone)] pub struct Cents($stored);
+        impl From<$stored> for Cents { fn from(stored: $stored) -> Self { Self(stored) } }
+        impl From<Cents> for $stored { fn from(cents: Cents) -> Self { cents.0 } }
+        row!(cents: Cents);
+    };
+}
+
 /// A saga whose state has a nested type with this field, also in its older version.
 macro_rules! parts_v2 {
     ($field:ident) => {
@@ -299,6 +334,23 @@ releases! {
     order_sequence { #[aggregate(table = "orders", events(Sent))] pub struct Order { #[aggregate(sequence = "ids")] id: i64, cents: i64, root: AggregateRoot } }
     price { #[value_object] pub struct Money { cents: i64 } row!(#[aggregate(embed)] price: Money); }
     price_prefix { #[value_object] pub struct Money { cents: i64 } row!(#[aggregate(embed, prefix = "net_")] price: Money); }
+    cents_as_integer { converted!(i64); }
+    cents_as_text { converted!(String); }
+    done { progress!(Done { release: i64 }); }
+    done_sprint { progress!(Done { release: i64, sprint: i64 }); }
+    done_optional { progress!(Done { release: i64, sprint: Option<i64> }); }
+    done_own_column { progress!(Done { release: i64, hours: i64 }); }
+    done_sibling { progress!(Shipped { sprint: i64 }, Done { release: i64 }); }
+    done_without_data {
+        #[value_object] pub enum Progress { Planned, Committed, Done }
+        row!(progress: Progress, release: Option<i64>, sprint: Option<i64>);
+    }
+    unpriced { priced!(); }
+    priced { priced!(#[value_object(embed)] price: Money); }
+    priced_optional { priced!(#[value_object(embed)] price: Option<Money>); }
+    address { address!(zip: Option<String>); }
+    address_zip { address!(zip: String); }
+    address_grown { address!(zip: Option<String>, street: String); }
     notes { notes!(); }
     notes_one { row!(cents: i64, #[aggregate(children = "notes", column = "text")] notes: Option<String>); }
     notes_archive { notes!(, archive = "deleted_at"); }

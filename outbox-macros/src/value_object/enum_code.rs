@@ -4,12 +4,12 @@ use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 use syn::Ident;
 
-use crate::item::{Column, snake_case, unraw};
+use crate::item::{Column, ColumnKind, is_option, snake_case, unraw};
 use crate::runtime_path::RuntimePath;
 
 use super::expand::{Body, column_count};
 use super::one_column;
-use super::variants::Variant;
+use super::variants::{Variant, inside_option};
 
 pub(super) fn body(
     ident: &Ident,
@@ -39,8 +39,13 @@ pub(super) fn body(
             quote!(#[allow(clippy::all, non_camel_case_types)] enum #label { #(#names),* }),
         );
     }
+    let is_described = cfg!(feature = "event-versions") && !columns.is_empty();
+    let keep_label = is_described.then(|| quote!(let __label_column = names.last_written();));
     let add_names = columns.iter().map(|column| {
-        let add = column.add_name(&quote!(role), &quote!(prefix), runtime);
+        let add = match is_described {
+            true => add_described_name(column, variants, runtime),
+            false => column.add_name(&quote!(role), &quote!(prefix), runtime),
+        };
         let has_it = |variant: &Variant| {
             variant
                 .field_for(column)
@@ -81,10 +86,46 @@ pub(super) fn body(
         items,
         bounds: quote!(#stored: #runtime::ColumnValue<__DB>,),
         has_required: quote!(true),
-        add_names: quote!(names.add_own(role, #type_name); #(#add_names)*),
+        add_names: quote!(names.add_own(role, #type_name); #keep_label #(#add_names)*),
         write: quote!(match self { #writes }),
         read: quote!(#runtime::require_values::<__DB, Self>(match columns.value::<#label>()? { #reads }, row, first)),
         types: quote!(types.value::<#label>(); #(#types)*),
+    }
+}
+
+/// Adds the columns of a field, and notes for the service description which variants need them.
+fn add_described_name(column: &Column, variants: &[Variant], runtime: &RuntimePath) -> TokenStream {
+    let own_fields = || {
+        variants
+            .iter()
+            .map(|variant| Some(&variant.field_for(column)?.1))
+    };
+    let labels = variants.iter().zip(own_fields()).map(|(variant, own)| {
+        let label = &variant.label;
+        match own.map(|own| is_option(&own.ty, runtime)) {
+            Some(is_option) => quote!((#label, !#is_option)),
+            None => quote!((#label, false)),
+        }
+    });
+    // The `Option` of one variant would make the columns optional for all.
+    let required = own_fields()
+        .flatten()
+        .find(|own| inside_option(&own.ty).is_none());
+    let Column { field, ty, .. } = required.unwrap_or(column).clone();
+    let add = Column {
+        field,
+        ty,
+        ..column.clone()
+    }
+    .add_name(&quote!(role), &quote!(prefix), runtime);
+    let is_embedded = column.kind == ColumnKind::Embedded;
+    quote! {
+        let __variants = #runtime::Variants {
+            label_column: ::core::clone::Clone::clone(&__label_column),
+            labels: const { &[#(#labels),*] },
+            is_embedded: #is_embedded,
+        };
+        names.with_variants(&__variants, |names| { #add });
     }
 }
 

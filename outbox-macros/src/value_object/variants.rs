@@ -2,7 +2,7 @@
 
 use quote::{ToTokens, format_ident};
 use syn::spanned::Spanned;
-use syn::{Ident, ItemEnum, Member};
+use syn::{Ident, ItemEnum, Member, Type};
 
 use crate::diagnostics::Diagnostics;
 use crate::item::{
@@ -137,8 +137,11 @@ fn is_same_place(a: &Column, b: &Column) -> bool {
 
 /// The kind of column, and the type without an `Option`.
 fn stored_as(column: &Column) -> (ColumnKind, Option<String>) {
-    let inner =
-        name_and_argument(&column.ty).and_then(|(name, inner)| inner.filter(|_| name == "Option"));
+    let inner = inside_option(&column.ty);
     let ty = inner.unwrap_or(&column.ty).to_token_stream().to_string();
     (column.kind, (column.kind != ColumnKind::Json).then_some(ty))
+}
+
+pub(super) fn inside_option(ty: &Type) -> Option<&Type> {
+    name_and_argument(ty).and_then(|(name, inner)| inner.filter(|_| name == "Option"))
 }

@@ -18,7 +18,7 @@ use crate::domain::{DomainEvent, Message};
 use crate::handler::HandlerRegistration;
 use crate::saga::definition::{Method, On, Saga, SagaRegistration};
 pub use crate::store::trace::{Expected, LAST, Stop, Trace, trace};
-use crate::store::{AggregateRegistration, Backend, ColumnTypes, Table};
+use crate::store::{AggregateRegistration, Backend, ColumnTypes, Table, Variants};
 
 /// Computes a key or an id from a version and a payload.
 pub type KeyOf = fn(u32, &str) -> Option<String>;
@@ -185,6 +185,9 @@ pub struct ColumnFacts {
     /// `None` for a reference to the parent, and if the database can't store the aggregate.
     pub sql_type: Option<String>,
     pub is_nullable: bool,
+    /// Whether its own field is an `Option`. In an enum, that is the field of the first variant.
+    pub is_option: bool,
+    pub variants: Option<&'static Variants>,
     pub json: Option<Trace>,
 }
 
@@ -209,6 +212,8 @@ pub(crate) fn columns<DB: Backend>(aggregate: &AggregateRegistration) -> Vec<Col
         sql_type: found.map(|found| found.written.name().to_owned()),
         is_nullable: found.is_some_and(|found| found.is_option())
             || table.columns.optional.iter().any(|one| one == name),
+        is_option: found.is_some_and(|found| found.is_option()),
+        variants: table.columns.variants.get(name),
         json: found.and_then(|found| found.json),
     }))
 }

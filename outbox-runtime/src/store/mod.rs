@@ -115,7 +115,7 @@ pub use mapping::{
     AggregateRegistration, AggregateRows, AsRow, Child, ChildList, ChildRow, ChildTable, Children,
     Collection, ColumnNames, ColumnRole, CompositeId, Element, GeneratedId, Generates, IdPart,
     IdQuery, IdSource, MappingProblem, Node, Nodes, Output, Table, TableMapping, UniqueKey,
-    ValueObject, ValueObjectRow, add_nodes, load_mapped, renamed, require_values,
+    ValueObject, ValueObjectRow, Variants, add_nodes, load_mapped, renamed, require_values,
 };
 #[cfg(feature = "testing")]
 pub(crate) use mapping::{DumpedTable, TableDump, dump_mapped, dump_plain};

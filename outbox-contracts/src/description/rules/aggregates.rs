@@ -25,6 +25,7 @@ impl Comparison<'_> {
             }
             self.tables(&subject, old, new);
             self.mappings(&subject, old, new);
+            self.required(&subject, old, new);
             for event in old.raises.difference(&new.raises) {
                 let had_it = |name| {
                     self.old

@@ -5,6 +5,7 @@ mod consumers;
 mod events;
 mod fields;
 mod mappings;
+mod required;
 mod sagas;
 mod service;
 

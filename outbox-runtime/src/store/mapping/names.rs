@@ -1,5 +1,7 @@
 //! The names of columns, with prefixes and `rename_all`.
 
+use std::collections::BTreeMap;
+
 use super::value_object::ValueObject;
 
 /// The columns of a struct's fields.
@@ -11,10 +13,23 @@ pub struct ColumnNames {
     pub(crate) read_only: Vec<String>,
     /// The written columns that must accept `NULL`: those of an optional value object, or of only some variants.
     pub(crate) optional: Vec<String>,
+    /// The written columns of enums with data. Each has the variants of its innermost enum.
+    pub(crate) variants: BTreeMap<String, Variants>,
     /// The value of the innermost `rename_all`, or empty.
     rule: &'static str,
     /// The column of the embedded field whose columns are being added.
     of_field: Option<String>,
+}
+
+/// Which variants of an enum need one of its fields, for the service description.
+#[derive(Debug, Clone)]
+pub struct Variants {
+    /// The column of the label.
+    pub label_column: Option<String>,
+    /// Each label, and whether its variant has the field without an `Option`.
+    pub labels: &'static [(&'static str, bool)],
+    /// Whether the field is a value object, whose own fields can be optional.
+    pub is_embedded: bool,
 }
 
 /// What a column is for.
@@ -51,6 +66,22 @@ impl ColumnNames {
         let before = self.written.len();
         add(self);
         self.optional.extend_from_slice(&self.written[before..]);
+    }
+
+    /// Notes which variants need the columns that `add` adds, except those that `add` makes optional.
+    pub fn with_variants(&mut self, variants: &Variants, add: impl FnOnce(&mut Self)) {
+        let (before, optional) = (self.written.len(), self.optional.len());
+        add(self);
+        for name in &self.written[before..] {
+            if !self.optional[optional..].contains(name) && !self.variants.contains_key(name) {
+                self.variants.insert(name.clone(), variants.clone());
+            }
+        }
+    }
+
+    /// The written column that was added last.
+    pub fn last_written(&self) -> Option<String> {
+        self.written.last().cloned()
     }
 
     /// Adds a column that is named after its field.

@@ -7,3 +7,4 @@ mod mistakes;
 mod plain_tables;
 mod remedies;
 mod tenants;
+mod times;

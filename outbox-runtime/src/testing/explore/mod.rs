@@ -6,6 +6,7 @@
 //! | `faults.rs`, `remedy.rs` | list the faults that a scenario allows, and what to do about each |
 //! | `run.rs`, `waits.rs` | the state of one run, and how the app waits in it. `fault/plan.rs` is the consumers' part |
 //! | `outcome.rs`, `compare.rs` | read and compare the results |
+//! | `times.rs` | compares the times that don't depend on a clock |
 //! | `values.rs` | recognises times and UUIDs |
 
 mod compare;
@@ -14,6 +15,7 @@ mod outcome;
 mod remedy;
 mod run;
 mod search;
+mod times;
 mod values;
 mod waits;
 
@@ -54,10 +56,11 @@ impl<DB: Backend> TestApp<DB> {
     /// - An event is delivered twice. If a key contains a time of its payload, it is also delivered with another time.
     /// - A handler or an external call [crashes](super::crashes) at one step. Calls with `on_unknown = operator` don't.
     ///
-    /// The result is what you [`observe`](Self::observe), and the rows of your tables, without versions, times and
-    /// generated ids. A column that no aggregate maps counts only if it is equal in two runs without a fault, and its
-    /// table has at most 200 rows. After a crash of a call with `repeat`, only the tables count. It prints what it
-    /// compares, and what it leaves out.
+    /// The result is what you [`observe`](Self::observe), and the rows of your tables, without versions and generated
+    /// ids. The times of a column or a field count if they don't depend on a clock, and change by more than five minutes.
+    /// A column that no aggregate maps counts only if it is equal in two runs without a fault, and its table has at most
+    /// 200 rows. So a race that changes such a column in these two runs can pass. After a crash of a call with `repeat`,
+    /// only the tables count. It prints what it compares, and what it leaves out.
     ///
     /// It can't find a result that is wrong in every run, a mistake that needs two faults, a race inside of a consumer,
     /// a timeout that overtakes a slow consumer, or a key with a random value of the payload. The state of sagas,

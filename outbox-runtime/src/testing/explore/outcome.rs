@@ -110,7 +110,7 @@ impl Outcome {
             .iter()
             .map(|(name, why)| format!(", `{name}` ({why})"));
         format!(
-            "compared {}; left out versions, times, random ids{}",
+            "compared {}; left out versions, times of a clock, random ids{}",
             compared.join(", "),
             String::from_iter(others)
         )

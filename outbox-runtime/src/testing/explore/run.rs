@@ -26,6 +26,8 @@ pub(in crate::testing) struct Run {
     /// What was published or delivered.
     pub(super) messages: Mutex<BTreeMap<MessageId, Message>>,
     pub(super) observed: Mutex<BTreeMap<String, Vec<String>>>,
+    /// Milliseconds by which the test's clock is ahead, so that its coarse times differ from those of other runs.
+    clock_shift: i64,
     has_started: AtomicBool,
     has_repeated: AtomicBool,
 }
@@ -38,9 +40,10 @@ pub(super) struct Phase {
 }
 
 impl Run {
-    pub(super) fn new(fault: Option<Fault>) -> Self {
+    pub(super) fn new(fault: Option<Fault>, clock_shift: i64) -> Self {
         let run = Self {
             fault,
+            clock_shift,
             ..Self::default()
         };
         match run.fault {
@@ -67,10 +70,10 @@ impl Run {
         service
             .fault_plan
             .set(run.as_ref().map(|run| Arc::clone(&run.plan)));
-        if run
-            .as_ref()
-            .is_some_and(|run| !run.has_started.swap(true, Ordering::SeqCst))
+        if let Some(run) = &run
+            && !run.has_started.swap(true, Ordering::SeqCst)
         {
+            service.test_time.add(run.clock_shift);
             let list = store_read!(service, "reading the list of consumers", consumer_list());
             if list.map_err(TestError::of)?.current().next().is_some() {
                 return Err(TestError::new(

@@ -8,16 +8,18 @@ use std::time::Duration;
 use futures_util::FutureExt;
 use tokio::time::timeout;
 
-use super::Exploration;
 use super::compare::Comparison;
 use super::faults::{self, Fault};
 use super::outcome::{LeftOut, Outcome};
 use super::remedy::remedy;
 use super::run::Run;
+use super::{Exploration, times};
 use crate::error::error_text;
 use crate::handler::OnUnknown;
 
-const RUN_TIMEOUT: Duration = Duration::from_secs(300);
+pub(super) const RUN_TIMEOUT: Duration = Duration::from_secs(300);
+/// The test's clock begins at the same time in each run, so only a shift shows which times depend on it.
+const CLOCK_SHIFT_MILLIS: i64 = 60_000;
 
 const NO_HANDLER: &str = "no handler has run in the scenario, so there is nothing to explore; raise or deliver an event \
                           that has one, and start the app in the scenario's own task";
@@ -33,13 +35,13 @@ impl Exploration<'_> {
         let failed = |error| format!("the scenario fails without a fault: {error}");
         let mut left_out =
             LeftOut::from_iter(self.ignored.iter().map(|name| (name.clone(), "ignored")));
-        let (plain, first) = self.run(None, &left_out).await;
+        let (plain, first) = self.run(None, 0, &left_out).await;
         let first = first.map_err(failed)?;
         let all = faults::of(&plain, &self.ignored);
         if all.is_empty() {
             return Err(NO_HANDLER.to_owned());
         }
-        let second = self.run(None, &left_out).await.1.map_err(failed)?;
+        let second = self.run(None, 0, &left_out).await.1.map_err(failed)?;
         let comparison = Comparison::new(&first, &second);
         left_out.extend(comparison.unstable(&first, &second));
         let [first, second] = [first, second].map(|outcome| outcome.without(&left_out));
@@ -47,6 +49,8 @@ impl Exploration<'_> {
             return Err(NO_RESULT.to_owned());
         }
         note(&first.summary(&left_out));
+        let (mut fixed, of_second) = (times::of(&first), times::of(&second));
+        fixed.retain(|place, all| of_second.get(place) == Some(all));
         let varying = comparison.difference(&first, &second);
         // These are reported only if no fault gives a clearer story.
         let mut unclear = varying.map(|found| format!("without a fault, {}\n{VARIES}", found.text));
@@ -58,7 +62,7 @@ impl Exploration<'_> {
                 break;
             }
             let rerun = async || {
-                let (run, mut outcome) = self.run(Some(fault.clone()), &left_out).await;
+                let (run, mut outcome) = self.run(Some(fault.clone()), 0, &left_out).await;
                 // The author of such a call accepts a second request.
                 if let (Some(OnUnknown::Repeat), Ok(outcome)) = (fault.on_unknown(), &mut outcome) {
                     outcome.observed.clone_from(&first.observed);
@@ -81,7 +85,16 @@ impl Exploration<'_> {
                 }
             };
             let differs = |plain| comparison.difference(plain, &outcome);
-            if let Some(difference) = differs(&first).or_else(|| differs(&second)) {
+            let found = differs(&first).or_else(|| differs(&second));
+            let seen = times::of(&outcome);
+            if found.is_none() && times::difference(&fixed, &seen).is_some() {
+                // The fault is to blame only if it repeats the change, and a later run without it has the old times.
+                let again = rerun().await.1;
+                let later = self.run(None, CLOCK_SHIFT_MILLIS, &left_out).await.1;
+                let [again, later] = [again, later].map(|run| times::of(&run.unwrap_or_default()));
+                fixed.retain(|at, all| later.get(at) == Some(all) && again.get(at) == seen.get(at));
+            }
+            if let Some(difference) = found.or_else(|| times::difference(&fixed, &seen)) {
                 let (again, text) = (rerun().await.1, &difference.text);
                 if again.is_ok_and(|again| comparison.difference(&outcome, &again).is_none()) {
                     let remedy = remedy(&fault, &run, Some(&difference));
@@ -114,9 +127,10 @@ impl Exploration<'_> {
     async fn run(
         &self,
         fault: Option<Fault>,
+        clock_shift: i64,
         left_out: &LeftOut,
     ) -> (Arc<Run>, Result<Outcome, String>) {
-        let run = Arc::new(Run::new(fault));
+        let run = Arc::new(Run::new(fault, clock_shift));
         let scenario = run.scope((self.scenario)(Arc::clone(&run)));
         let outcome = match timeout(RUN_TIMEOUT, AssertUnwindSafe(scenario).catch_unwind()).await {
             Ok(Ok(Ok(outcome))) => Ok(outcome.without(left_out)),

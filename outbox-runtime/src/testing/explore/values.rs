@@ -87,7 +87,7 @@ fn leading_uuid(text: &str) -> Option<Uuid> {
 }
 
 /// The length of a date with a time.
-fn leading_time(text: &str) -> Option<usize> {
+pub(super) fn leading_time(text: &str) -> Option<usize> {
     let formats = ["0000-00-00T00:00", "0000-00-00 00:00", "0000-00-00 0:00"];
     let rest = formats
         .iter()
@@ -118,7 +118,7 @@ fn unix_unit(json: &Value, seconds: &Range<i64>) -> Option<i64> {
 }
 
 /// The crate `time` serializes year, day, hour, minute, second and nanosecond, and then three parts of an offset.
-fn is_time_tuple(parts: &[Value]) -> bool {
+pub(super) fn is_time_tuple(parts: &[Value]) -> bool {
     let ranges = [1970..2200, 1..367, 0..24, 0..60, 0..60];
     matches!(parts.len(), 6 | 9)
         && parts

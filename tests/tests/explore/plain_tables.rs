@@ -139,11 +139,21 @@ async fn a_write_through_the_pool_is_found_on_postgres() {
             exploration.await.unwrap_err().to_string(),
             format!(
                 "if `sql.pool` crashes after step 3 of `Paid`, `{place}` {change}\n\
-                 a write through the pool or `outbox.begin` stays after a crash, so write through the handler's `uow`\n\
+                 if the handler writes through the pool or `outbox.begin`, write through its `uow`, which a crash rolls back\n\
+                 if it changes a `State` or other memory, keep that value in a table instead\n\
+                 if it calls another system, do that in an `#[external_call]` that sends `call.key()`\n\
                  if both results are correct, as with numbers from a sequence, call `ignore({place:?})`"
             )
         );
     }
+}
+
+/// The same statement as in the test above.
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_write_through_the_uow_passes_on_postgres() {
+    let script = Script("UPDATE counts SET sent = sent + 1", "");
+    assert_eq!(explore::<Postgres>("sql.uow", script).await.unwrap(), 4);
 }
 
 #[tokio::test]

@@ -186,6 +186,8 @@ const HARMLESS: &[(&str, &str)] = &[
     ("address", "address_grown"),
     ("order", "notes"),
     ("notes_one", "notes"),
+    ("tasks", "tasks_by_id"),
+    ("tasks_by_id", "tasks"),
     ("notes", "notes_position"),
     ("notes", "notes_sorted"),
     ("shared", "shared_renamed"),

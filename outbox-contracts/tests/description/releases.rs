@@ -353,6 +353,8 @@ releases! {
     address_grown { address!(zip: Option<String>, street: String); }
     notes { notes!(); }
     notes_one { row!(cents: i64, #[aggregate(children = "notes", column = "text")] notes: Option<String>); }
+    tasks { #[outbox_runtime::entity] pub struct Task { id: i64 } row!(#[aggregate(children = "tasks")] tasks: Vec<Task>); }
+    tasks_by_id { #[outbox_runtime::entity] pub struct Task { id: i64 } row!(#[aggregate(children = "tasks")] tasks: std::collections::HashMap<i64, Task>); }
     notes_archive { notes!(, archive = "deleted_at"); }
     notes_parent { notes!(, parent = "owner_id"); }
     notes_references { notes!(, references = "cents"); }

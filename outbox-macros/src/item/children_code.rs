@@ -42,7 +42,8 @@ impl ChildrenCode {
                 .extend(quote!(#field: rows.children::<#ty, #element>(#index)?,));
             code.types
                 .extend(quote!(#runtime::ColumnTypes::children::<#ty, #element>(types);));
-            arms.extend(quote!(#index => #runtime::add_nodes::<__DB, #ty, #element>(&self.#field, __nodes),));
+            let name = unraw(field);
+            arms.extend(quote!(#index => #runtime::add_nodes::<__DB, #ty, #element>(#name, &self.#field, __nodes),));
         }
         code.function = (!fields.is_empty()).then(|| quote! {
             fn __add_children<'a>(&'a self, index: ::core::primitive::usize, __nodes: &mut #runtime::Nodes<'a, __DB>) {
@@ -83,9 +84,24 @@ impl ChildField {
                 "a set has no order to store; remove `position`, or use a `Vec`"
             );
         });
-        let check = match (&is_plain, &has_order) {
+        let position = self.position.as_ref().map(|(column, _)| {
+            (column, "a map has no order to store; remove `position` and give the entity a field for this column, or use a `Vec`")
+        });
+        let order_by = self.order_by.as_ref().map(|column| {
+            (
+                column,
+                "a map does not keep the order of a load; remove `order_by`, or use a `Vec`",
+            )
+        });
+        let is_no_map = position.or(order_by).map(|(column, message)| quote_spanned! {error_span(column.span())=>
+            ::core::assert!(
+                !::core::matches!(<__List as #runtime::Children>::COLLECTION, #runtime::Collection::SortedMap | #runtime::Collection::HashMap),
+                #message
+            );
+        });
+        let check = match (&is_plain, &is_no_map) {
             (None, None) => check,
-            _ => quote!(#list #is_plain #has_order true),
+            _ => quote!(#list #is_plain #has_order #is_no_map true),
         };
         declare_checked(owner, &self.field, ty, &check, runtime)
     }

@@ -70,6 +70,10 @@ fn implement(ident: &Ident, member: &Member, ty: &Type, runtime: &RuntimePath) -
                     #list::each_child(&self.#member)
                 }
 
+                fn has_wrong_key(&self) -> ::core::primitive::bool {
+                    #list::has_wrong_key(&self.#member)
+                }
+
                 #[allow(clippy::init_numbered_fields)]
                 fn from_children(__children: #runtime::Vec<Self::Child>) -> Self {
                     Self { #member: #list::from_children(__children) }

@@ -18,7 +18,7 @@ use crate::domain::{DomainEvent, Message};
 use crate::handler::HandlerRegistration;
 use crate::saga::definition::{Method, On, Saga, SagaRegistration};
 pub use crate::store::trace::{Expected, LAST, Stop, Trace, trace};
-use crate::store::{AggregateRegistration, Backend, ColumnTypes, Table, Variants};
+use crate::store::{AggregateRegistration, Backend, Collection, ColumnTypes, Table, Variants};
 
 /// Computes a key or an id from a version and a payload.
 pub type KeyOf = fn(u32, &str) -> Option<String>;
@@ -242,13 +242,18 @@ pub fn mappings(aggregate: &AggregateRegistration) -> Vec<(String, Vec<(&'static
             .discriminators
             .iter()
             .map(|one| format!("{} = {}", one.column, one.value));
+        // A field can change between a list and a map, because both have the same rows.
+        let collection = match child.collection {
+            Collection::SortedMap | Collection::HashMap => Collection::List,
+            other => other,
+        };
         let arguments = vec![
             // Only its name shows that two fields have exchanged their values.
             (
                 "field",
                 text(Some(child.field).filter(|_| !child.discriminators.is_empty())),
             ),
-            ("children", format!("{:?}", child.collection).to_lowercase()),
+            ("children", format!("{collection:?}").to_lowercase()),
             ("parent", child.foreign_key().join(", ")),
             ("references", child.references.join(", ")),
             (

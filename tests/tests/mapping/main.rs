@@ -7,6 +7,7 @@
     clippy::indexing_slicing
 )]
 
+mod board;
 mod child_columns;
 mod children;
 mod common_tables;
@@ -20,6 +21,7 @@ mod handlers;
 mod if_match;
 mod json_keys;
 mod json_variants;
+mod maps;
 mod models;
 mod money;
 mod only_changes;

@@ -1,6 +1,6 @@
 //! Listings on enums, sets, nested children and queries.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use book_listings::postgres;
 use outbox_runtime::entity;
@@ -99,6 +99,23 @@ pub struct Inspection {
     passed: bool,
 }
 // ANCHOR_END: children
+
+// ANCHOR: map
+#[aggregate]
+pub struct Depot {
+    id: i64,
+    #[aggregate(children = "dock")]
+    docks: BTreeMap<i32, Dock>,
+    root: AggregateRoot,
+}
+
+#[entity]
+pub struct Dock {
+    #[entity(id)]
+    number: i32,
+    is_free: bool,
+}
+// ANCHOR_END: map
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]

@@ -1,6 +1,7 @@
 //! The traits of children, and of the fields that contain them.
 
-use std::collections::{BTreeSet, HashSet, VecDeque};
+use std::borrow::Borrow;
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet, VecDeque};
 use std::hash::{BuildHasher, Hash};
 
 use sqlx::error::BoxDynError;
@@ -19,7 +20,7 @@ use crate::store::{ColumnTypes, Values};
     message = "`{Self}` can't be a child of an aggregate",
     label = "neither an entity nor a value object",
     note = "add `#[entity]` to the struct if it has an id, and `#[value_object]` otherwise",
-    note = "for plain values, or the ids of other aggregates, add `column = \"...\"` after `children`"
+    note = "for plain values, add `column = \"...\"` after `children`; another aggregate is stored separately, so list its id as such a value"
 )]
 pub trait Child: Sized + Send + Sync + 'static {
     /// The id within its owner; `()` for a value object.
@@ -112,13 +113,17 @@ pub enum Collection {
     Set,
     /// At most one.
     Optional,
+    /// Entities by their ids, in the order of these.
+    SortedMap,
+    /// Entities by their ids, in an order that differs between equal maps.
+    HashMap,
 }
 
 /// The type of a field with `children`.
 #[diagnostic::on_unimplemented(
     message = "`{Self}` can't be stored in a table of children",
-    label = "not a list, a set or an `Option`",
-    note = "use `Vec`, `VecDeque`, `BTreeSet`, `HashSet` or `Option`; the elements of a set need `Ord`, or `Eq` and `Hash`",
+    label = "not a list, a set, a map or an `Option`",
+    note = "use `Vec`, `VecDeque`, `BTreeSet`, `HashSet`, `BTreeMap`, `HashMap` or `Option`; the elements of a set need `Ord`, or `Eq` and `Hash`",
     note = "write `#[value_object(children)]` on a newtype around one of them"
 )]
 pub trait Children: Sized {
@@ -133,31 +138,58 @@ pub trait Children: Sized {
 
     /// Collects as many of the loaded children as it can keep.
     fn from_children(children: Vec<Self::Child>) -> Self;
+
+    /// Whether a map has an entity under a key other than its id. No column would store that key.
+    fn has_wrong_key(&self) -> bool {
+        false
+    }
 }
 
 macro_rules! collections {
-    ($($kind:ident: [$($generics:tt)*] $ty:ty = $collect:expr;)*) => {$(
-        #[diagnostic::do_not_recommend]
+    ($($(#[$hint:meta])? $kind:ident: [$($generics:tt)*] $ty:ty = $each:ident, $collect:expr $(, $entries:ident)?;)*) => {$(
+        $(#[$hint])?
         impl<$($generics)*> Children for $ty where C: 'static {
             type Child = C;
 
             const COLLECTION: Collection = Collection::$kind;
 
             fn each_child(&self) -> impl ExactSizeIterator<Item = &C> {
-                self.iter()
+                self.$each()
             }
 
             fn from_children(children: Vec<C>) -> Self {
                 $collect(children)
             }
+
+            $(fn has_wrong_key(&self) -> bool {
+                self.$entries().any(|(key, child)| K::ne(key, C::child_id(child).borrow()))
+            })?
         }
     )*};
 }
 
+// The maps lack `do_not_recommend`, so that rustc reports the message of `KeyedBy`.
 collections! {
-    List: [C] Vec<C> = Self::from;
-    List: [C] VecDeque<C> = Self::from;
-    Set: [C: Ord] BTreeSet<C> = Self::from_iter;
-    Set: [C: Eq + Hash, S: BuildHasher + Default] HashSet<C, S> = Self::from_iter;
-    Optional: [C] Option<C> = |mut all: Vec<C>| all.pop();
+    #[diagnostic::do_not_recommend] List: [C] Vec<C> = iter, Self::from;
+    #[diagnostic::do_not_recommend] List: [C] VecDeque<C> = iter, Self::from;
+    #[diagnostic::do_not_recommend] Set: [C: Ord] BTreeSet<C> = iter, Self::from_iter;
+    #[diagnostic::do_not_recommend] Set: [C: Eq + Hash, S: BuildHasher + Default] HashSet<C, S> = iter, Self::from_iter;
+    #[diagnostic::do_not_recommend] Optional: [C] Option<C> = iter, |mut all: Vec<C>| all.pop();
+    SortedMap: [K: Ord + Clone, C: KeyedBy<K>] BTreeMap<K, C> = values, by_id, iter;
+    HashMap: [K: Eq + Hash + Clone, C: KeyedBy<K>, S: BuildHasher + Default] HashMap<K, C, S> = values, by_id, iter;
+}
+
+/// An entity whose id has the type `K`. With `Id = K`, rustc would report a type mismatch instead of this message.
+#[diagnostic::on_unimplemented(
+    message = "`{Self}` is not an entity with an id of the type `{K}`",
+    note = "use the type of the entity's id as the key of the map; for other values, put the key and the value into an `#[entity]` whose id is the key, or replace `children` by `json`"
+)]
+pub trait KeyedBy<K>: Child<Id: Borrow<K>> {}
+
+#[diagnostic::do_not_recommend]
+impl<K, C: Child<Id: Borrow<K>>> KeyedBy<K> for C {}
+
+fn by_id<K: Clone, C: KeyedBy<K>, M: FromIterator<(K, C)>>(all: Vec<C>) -> M {
+    let entry = |child| (K::clone(C::child_id(&child).borrow()), child);
+    all.into_iter().map(entry).collect()
 }

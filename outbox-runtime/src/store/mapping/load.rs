@@ -145,6 +145,10 @@ impl<'r, DB: Values> AggregateRows<'r, DB> {
                  the others and add a unique index on `{}`, or use a `Vec`",
                 child.parent.join("`, `"),
             ),
+            Collection::SortedMap | Collection::HashMap => format!(
+                "the field `{field}` is a map, but several rows of the table `{table}` have the same id in it; delete \
+                 all but one of them, and add a primary key"
+            ),
             _ if !child.has_ids() && distinct.len() == kept => return Ok(()),
             _ => format!(
                 "the field `{field}` is a set, but different rows of the table `{table}` are equal in it; delete one of \

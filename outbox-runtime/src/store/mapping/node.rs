@@ -4,10 +4,11 @@ use std::any::Any;
 
 use sqlx::error::BoxDynError;
 
-use super::child::{Child, ChildRow, Children};
+use super::child::{Child, ChildRow, Children, Collection};
 use super::erased::AnyAggregate;
 use super::load::AggregateRows;
 use super::output::Output;
+use super::problem::MappingProblem;
 use crate::store::{Backend, ColumnTypes, Values};
 
 /// A value that has a row: an aggregate or a child.
@@ -50,10 +51,31 @@ pub trait Element<DB: Values, T> {
 
 /// Adds the children in a field.
 pub fn add_nodes<'a, DB: Values, L: Children, E: Element<DB, L::Child> + 'static>(
+    field: &'static str,
     list: &'a L,
     nodes: &mut Nodes<'a, DB>,
 ) {
+    let first = nodes.len();
     nodes.extend(list.each_child().map(|child| Box::new(E::node(child)) as _));
+    if const { matches!(L::COLLECTION, Collection::HashMap) } {
+        // Equal saves must write and lock their rows in the same order. The key may lack `Ord`.
+        nodes[first..].sort_by_cached_key(|node| {
+            let mut id = Vec::new();
+            // The snapshot encodes the id again, and reports an error.
+            let _ = node.write_id(&mut Output::Bytes(&mut id));
+            id
+        });
+    }
+    if list.has_wrong_key() {
+        nodes.push(Box::new(MappingProblem::WrongKey { field }));
+    }
+}
+
+/// A row that can't be encoded, so that the save fails before it stages a write.
+impl<DB: Values> Node<'_, DB> for MappingProblem {
+    fn write_fields(&self, _: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
+        Err(self.clone().into())
+    }
 }
 
 /// Stores an entity or a value object.

@@ -93,4 +93,12 @@ pub enum MappingProblem {
         /// The storage engine.
         engine: String,
     },
+    /// A map of children has an entity under a key other than its id.
+    #[error(
+        "the map `{field}` has an entity under a key other than its id; insert each entity under its id"
+    )]
+    WrongKey {
+        /// The field of the aggregate or of an entity.
+        field: &'static str,
+    },
 }

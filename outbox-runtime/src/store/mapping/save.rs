@@ -358,6 +358,9 @@ impl<DB: Backend> Save<'_, DB> {
     }
 
     fn not_encoded(&self, source: BoxDynError) -> Error {
+        if let Some(problem) = source.downcast_ref::<MappingProblem>() {
+            return self.refused(problem.clone());
+        }
         match source.downcast::<UnstorableValue>() {
             Ok(value) => Error::Unstorable(value.of_aggregate(self.aggregate_type)),
             Err(source) => Error::Column {

@@ -35,7 +35,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// [`Error::NotStored`] for a new aggregate, [`Error::NotCommitted`] for an aggregate from a transaction
     /// that was not committed, [`Error::IdChanged`] if its id has changed, [`Error::Encode`], [`Error::Key`] or
     /// [`Error::Column`] if a value can't be written, [`Error::Unstorable`] if it could not be read back,
-    /// [`Error::Mapping`] if two children have the same id, or if an entity from another aggregate would lose data,
+    /// [`Error::Mapping`] if two children have the same id, if the key of a child in a map is not its id, or if an
+    /// entity from another aggregate would lose data,
     /// [`Error::MissingEvent`] for a change without an event, with `#[aggregate(require_event)]`.
     ///
     /// A later operation or the commit returns [`Error::VersionConflict`] if another unit of work has changed the

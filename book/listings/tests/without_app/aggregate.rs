@@ -25,10 +25,16 @@ pub struct ItemRemoved {
     pub sku: String,
 }
 
+#[domain_event(version = 1, name = "ordering.quantity-changed")]
+pub struct QuantityChanged {
+    pub sku: String,
+    pub quantity: i32,
+}
+
 // ANCHOR: order
 use outbox_runtime::entity; // not in the prelude
 
-#[aggregate(table = "orders", events(OrderPlaced, ItemRemoved))]
+#[aggregate(table = "orders", events(OrderPlaced, ItemRemoved, QuantityChanged))]
 pub struct Order {
     #[aggregate(sequence = "order_ids")]
     id: OrderId,
@@ -65,6 +71,8 @@ pub enum OrderStatus {
 pub enum OrderError {
     #[error("the order is shipped")]
     Shipped,
+    #[error("the order has no such item")]
+    UnknownItem,
 }
 
 // ANCHOR: behaviour
@@ -94,6 +102,40 @@ impl Order {
     }
 }
 // ANCHOR_END: behaviour
+
+// ANCHOR: entity_event
+impl OrderItem {
+    fn set_quantity(&mut self, quantity: i32) -> QuantityChanged {
+        self.quantity = quantity;
+        QuantityChanged {
+            sku: self.sku.clone(),
+            quantity,
+        }
+    }
+}
+
+impl Order {
+    pub fn set_quantity(&mut self, sku: &str, quantity: i32) -> Result<(), OrderError> {
+        let item = self.items.iter_mut().find(|item| item.sku == sku);
+        let event = item.ok_or(OrderError::UnknownItem)?.set_quantity(quantity);
+        self.raise(event);
+        Ok(())
+    }
+}
+// ANCHOR_END: entity_event
+
+#[test]
+fn the_order_raises_the_event_of_its_item() -> TestResult {
+    let item = OrderItem {
+        sku: "lamp".to_owned(),
+        quantity: 1,
+    };
+    let mut order = Order::place(OrderId::from(1), an_address(), vec![item]);
+    order.set_quantity("lamp", 3)?;
+    let events = order.root().pending_of::<QuantityChanged>();
+    assert_eq!(Vec::from_iter(events.map(|event| event.quantity)), [3]);
+    Ok(())
+}
 
 const ORDERS: &str = include_str!("../../sql/orders.sql");
 const ITEMS_AND_EVENTS: &str =

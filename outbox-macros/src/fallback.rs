@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 
 use proc_macro2::TokenStream;
 use quote::{ToTokens, format_ident, quote};
-use syn::{Field, Fields, Generics, Ident, Item, ItemStruct, Meta, Type};
+use syn::{Field, GenericParam, Generics, Ident, Item, ItemStruct, Meta, Type};
 
-use crate::item::{arguments_of, name_hash, unraw};
+use crate::item::{arguments_of, is_spelled_option, name_hash, unraw};
 use crate::runtime_path::RuntimePath;
 
 /// `DomainEvent` for a struct or an enum.
@@ -50,21 +50,27 @@ pub(crate) fn aggregate(
     error: Option<&TokenStream>,
     runtime: &RuntimePath,
 ) -> TokenStream {
-    let (ident, generics, fields) = match item {
-        Item::Struct(item) => (&item.ident, &item.generics, Some(&item.fields)),
-        Item::Enum(item) => (&item.ident, &item.generics, None),
-        _ => return TokenStream::new(),
-    };
-    if !generics.params.is_empty() {
+    let Some(stub) = Stub::of(item) else {
         return TokenStream::new();
-    }
-    let id = id_type(fields, error, runtime);
+    };
+    let (ident, (parameters, arguments, bounds)) = (stub.ident, stub.generics.split_for_impl());
+    let aggregate = stub.header(&quote!(#runtime::Aggregate), None);
+    let raises = events
+        .iter()
+        .map(|event| stub.header(&quote!(#runtime::Raises<#event>), None));
+    let persist = stub.header(
+        &quote!(#runtime::Persist<__DB>),
+        Some(quote!(__DB: #runtime::Backend)),
+    );
+    // A method for all states of a typestate lacks the bounds of `Aggregate`.
+    let is_declared =
+        concrete_struct(item).map(|_| quote!(E: #runtime::EventSet + #runtime::RaisedBy<Self>));
+    let id = id_type(item, "aggregate", error, runtime);
     let generated_id = generated_id(item, "aggregate", runtime);
     quote! {
         #generated_id
 
-        #[automatically_derived]
-        impl #runtime::Aggregate for #ident {
+        #aggregate {
             type Id = #id;
             const TYPE: &'static ::core::primitive::str = "";
 
@@ -81,22 +87,14 @@ pub(crate) fn aggregate(
             }
         }
 
-        impl #ident {
+        impl #parameters #ident #arguments #bounds {
             #[allow(dead_code)]
-            fn raise<E>(&mut self, _event: E)
-            where
-                E: #runtime::EventSet + #runtime::RaisedBy<Self>,
-            {
-            }
+            fn raise<E>(&mut self, _event: E) where #is_declared {}
         }
 
-        #(
-            #[automatically_derived]
-            impl #runtime::Raises<#events> for #ident {}
-        )*
+        #(#raises {})*
 
-        #[automatically_derived]
-        impl<__DB: #runtime::Backend> #runtime::Persist<__DB> for #ident {
+        #persist {
             fn load<'a>(
                 _: &'a mut <__DB as #runtime::sqlx::Database>::Connection,
                 _: &'a [Self::Id],
@@ -262,30 +260,115 @@ pub(crate) fn value_object(item: &Item, is_id: bool, runtime: &RuntimePath) -> T
     }
 }
 
-/// `Child` and `ChildRow` for a struct, through those of a value object.
-pub(crate) fn entity(item: &Item, runtime: &RuntimePath) -> TokenStream {
-    let mut stubs = value_object(item, false, runtime);
-    stubs.extend(generated_id(item, "entity", runtime));
-    stubs
+/// `Child` and `ChildRow` for a struct or an enum.
+pub(crate) fn entity(
+    item: &Item,
+    error: Option<&TokenStream>,
+    runtime: &RuntimePath,
+) -> TokenStream {
+    let Some(stub) = Stub::of(item) else {
+        return TokenStream::new();
+    };
+    let id = id_type(item, "entity", error, runtime);
+    let generated_id = generated_id(item, "entity", runtime);
+    let child = stub.header(&quote!(#runtime::Child), None);
+    let row = stub.header(
+        &quote!(#runtime::ChildRow<__DB>),
+        Some(quote!(__DB: #runtime::Values)),
+    );
+    let written = quote!(::core::result::Result<(), #runtime::BoxDynError>);
+    quote! {
+        #generated_id
+
+        #child {
+            type Id = #id;
+
+            fn child_id(_: &Self) -> &Self::Id {
+                ::core::unreachable!()
+            }
+
+            fn table(_: &::core::primitive::str) -> #runtime::Table {
+                ::core::unreachable!()
+            }
+        }
+
+        #row {
+            fn write_id(_: &Self::Id, _: &mut #runtime::Output<'_, __DB>) -> #written {
+                ::core::unreachable!()
+            }
+
+            fn write_fields(&self, _: &mut #runtime::Output<'_, __DB>) -> #written {
+                ::core::unreachable!()
+            }
+
+            fn read_child(
+                _: &#runtime::AggregateRows<'_, __DB>,
+            ) -> ::core::result::Result<Self, #runtime::sqlx::Error> {
+                ::core::unreachable!()
+            }
+
+            fn child_types(_: &mut #runtime::ColumnTypes<__DB>) {}
+        }
+    }
+}
+
+/// A struct or an enum that can have generic parameters.
+struct Stub<'a> {
+    ident: &'a Ident,
+    generics: &'a Generics,
+}
+
+impl<'a> Stub<'a> {
+    fn of(item: &'a Item) -> Option<Self> {
+        let (ident, generics) = match item {
+            Item::Struct(item) => (&item.ident, &item.generics),
+            Item::Enum(item) => (&item.ident, &item.generics),
+            _ => return None,
+        };
+        Some(Self { ident, generics })
+    }
+
+    /// The `impl` of a trait up to its brace. `parameter` is a further generic parameter.
+    fn header(&self, of_trait: &TokenStream, parameter: Option<TokenStream>) -> TokenStream {
+        let (ident, (_, arguments, _)) = (self.ident, self.generics.split_for_impl());
+        let mut generics = self.generics.clone();
+        generics
+            .params
+            .extend(parameter.and_then(|tokens| syn::parse2::<GenericParam>(tokens).ok()));
+        let (parameters, predicates) = (generics.split_for_impl().0, predicates(self.generics));
+        let bounds = (!self.generics.params.is_empty())
+            .then(|| quote!(Self: ::core::marker::Send + ::core::marker::Sync + 'static));
+        quote! {
+            #[automatically_derived]
+            impl #parameters #of_trait for #ident #arguments where #predicates #bounds
+        }
+    }
 }
 
 /// The type of the field that is probably the id, so that code that uses the id still compiles.
 fn id_type(
-    fields: Option<&Fields>,
+    item: &Item,
+    own: &str,
     error: Option<&TokenStream>,
     runtime: &RuntimePath,
 ) -> TokenStream {
-    let fields: Vec<&Field> = fields.into_iter().flatten().collect();
+    let fields: Vec<&Field> = concrete_struct(item)
+        .into_iter()
+        .flat_map(|item| &item.fields)
+        .collect();
     let annotated = fields.iter().find(|field| {
         field.attrs.iter().any(|attribute| {
-            attribute.path().is_ident("aggregate")
+            attribute.path().is_ident(own)
                 && attribute.parse_args::<Ident>().is_ok_and(|key| key == "id")
         })
     });
     let named = fields
         .iter()
         .find(|field| field.ident.as_ref().is_some_and(|ident| ident == "id"));
-    match annotated.or(named) {
+    match annotated
+        .or(named)
+        .filter(|field| !is_spelled_option(&field.ty))
+    {
         Some(field) => field.ty.to_token_stream(),
         None => invalid_type(error, runtime),
     }

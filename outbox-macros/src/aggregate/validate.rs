@@ -6,8 +6,8 @@ use syn::{Item, ItemStruct, LitStr, Type};
 use crate::diagnostics::Diagnostics;
 use crate::item::{
     AnnotatedField, CHILD_KEYS, COLUMN_KEYS, ChildField, Column, IdSource, check_distinct,
-    check_identifier, check_name, check_qualified, find_id, name_and_argument, named_struct,
-    reject_generics, reject_keys, snake_case, unraw,
+    check_identifier, check_name, check_qualified, find_id, is_spelled_option, name_and_argument,
+    reject_keys, snake_case, stored_struct, unraw,
 };
 
 use super::attr::{AggregateAttribute, FIELD_SYNTAX};
@@ -27,8 +27,7 @@ pub(super) fn validate(
     if let Some(table) = &attribute.table {
         check_qualified(table, "table", diagnostics);
     }
-    let item = named_struct(item, "aggregate", diagnostics)?;
-    reject_generics(&item.generics, "aggregate", diagnostics);
+    let item = stored_struct(item, "aggregate", diagnostics)?;
     let fields = AnnotatedField::read_all(item, &FIELD_SYNTAX, diagnostics);
     let id = find_id(item, &fields, "aggregate", diagnostics);
     let root = find_root(item, &fields, diagnostics);
@@ -39,6 +38,12 @@ pub(super) fn validate(
         check_arguments(field, is(id), is(root), attribute.custom, diagnostics);
     }
     let (id, root) = (id?, root?);
+    if is_spelled_option(&id.field.ty) {
+        diagnostics.error(
+            &id.field.ty,
+            "the id of an aggregate can't be optional; remove the `Option`, write `#[aggregate(generated)]` on it, and take new ids from `uow.next_id`",
+        );
+    }
     let id_column = id.column(true, diagnostics);
     let mapping = (!attribute.custom).then(|| {
         let special = Special {

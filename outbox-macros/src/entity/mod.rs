@@ -24,6 +24,7 @@ pub(crate) fn entity(arguments: TokenStream, tokens: TokenStream) -> TokenStream
         validate::validate(item, &diagnostics)
     });
     let bare = without_field_attributes(&item, "entity");
+    let error = diagnostics.first_error();
     output::assemble(
         bare.to_token_stream(),
         model,
@@ -38,6 +39,6 @@ pub(crate) fn entity(arguments: TokenStream, tokens: TokenStream) -> TokenStream
             code.extend(warn_of_renames(&item, "entity", &runtime));
             code
         },
-        || fallback::entity(&item, &runtime),
+        || fallback::entity(&item, error.as_ref(), &runtime),
     )
 }

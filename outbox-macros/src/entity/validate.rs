@@ -3,16 +3,13 @@
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
-use crate::item::{
-    AnnotatedField, ChildField, IdSource, check_distinct, find_id, named_struct, reject_generics,
-};
+use crate::item::{AnnotatedField, ChildField, IdSource, check_distinct, find_id, stored_struct};
 
 use super::attr::FIELD_SYNTAX;
 use super::model::Entity;
 
 pub(super) fn validate(item: &Item, diagnostics: &Diagnostics) -> Option<Entity> {
-    let item = named_struct(item, "entity", diagnostics)?;
-    reject_generics(&item.generics, "entity", diagnostics);
+    let item = stored_struct(item, "entity", diagnostics)?;
     let fields = AnnotatedField::read_all(item, &FIELD_SYNTAX, diagnostics);
     let id = find_id(item, &fields, "entity", diagnostics)?;
     let (mut others, mut children, mut skipped) = (Vec::new(), Vec::new(), Vec::new());

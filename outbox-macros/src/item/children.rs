@@ -6,9 +6,12 @@ use crate::attribute::Arguments;
 use crate::diagnostics::Diagnostics;
 
 use super::discriminator::Discriminator;
+use super::type_shape::{
+    element_of, is_basic, is_collection, is_spelled_option, name_and_argument,
+};
 use super::{
-    AnnotatedField, Column, ColumnKind, check_identifier, check_qualified, name_and_argument,
-    reject_keys, snake_case, unraw,
+    AnnotatedField, Column, ColumnKind, check_identifier, check_qualified, reject_keys, snake_case,
+    unraw,
 };
 
 /// The keys that need `children`.
@@ -21,7 +24,7 @@ pub(crate) const CHILD_KEYS: [&str; 6] = [
     "order_by",
 ];
 
-/// A list, a set or an `Option` that is stored in its own table.
+/// A list, a set, a map or an `Option` that is stored in its own table.
 pub(crate) struct ChildField {
     pub(super) field: Ident,
     pub(super) ty: Type,
@@ -47,13 +50,10 @@ impl ChildField {
         is_entity: bool,
         diagnostics: &Diagnostics,
     ) -> Option<Self> {
-        if let Some((_, Some(Type::Path(element)))) = name_and_argument(&field.field.ty)
-            && is_entity
-            && (element.path.is_ident(owner) || element.path.is_ident("Self"))
-        {
-            diagnostics.error(element, "an entity can't contain itself; store the tree as one list, with a field for the id of each parent");
-        }
         let arguments = &field.arguments;
+        if arguments.is_missing("column") {
+            check_element(&field.field.ty, is_entity.then_some(owner), diagnostics);
+        }
         let table = arguments.get("children")?.string(diagnostics)?;
         check_qualified(&table, "table", diagnostics);
         let columns = |key| read_columns(arguments, key, diagnostics);
@@ -143,6 +143,44 @@ impl ChildField {
             }
         }
     }
+}
+
+/// Reports elements that can't be rows, for which rustc would advise an attribute. `entity` is the entity that has the
+/// field.
+fn check_element(collection: &Type, entity: Option<&Ident>, diagnostics: &Diagnostics) {
+    let known = element_of(collection);
+    let Some(element) = known.or_else(|| name_and_argument(collection)?.1) else {
+        return;
+    };
+    let (name, inner) = name_and_argument(element).unwrap_or_default();
+    let pointee = inner.filter(|_| ["Box", "Arc", "Rc"].contains(&&*name));
+    let is_itself = match (pointee.unwrap_or(element), entity) {
+        (Type::Path(ty), Some(entity)) => ty.path.is_ident(entity) || ty.path.is_ident("Self"),
+        _ => false,
+    };
+    // A list of bytes is a plain value, which only lacks `column`.
+    let is_nested = inner.is_some() && is_collection(element) && !is_basic(element);
+    let message = match pointee {
+        _ if is_itself => {
+            "an entity can't contain itself; store the tree as one list, with a field for the id of each parent"
+        }
+        // An alias can give its argument any meaning.
+        _ if known.is_none() => return,
+        Some(Type::TraitObject(_)) => {
+            "a trait object can't be loaded; use one type for all children, and keep what differs in a `#[value_object]` enum"
+        }
+        Some(_) => &format!(
+            "a child belongs to its owner alone, and is stored by value; remove the `{name}`"
+        ),
+        None if is_nested && is_spelled_option(collection) => {
+            "children are always loaded, and their collection can be empty; remove the `Option`"
+        }
+        None if is_nested => {
+            "a child is one row, not a collection; put the inner collection into an `#[entity]`, as a field with `children`"
+        }
+        None => return,
+    };
+    diagnostics.error(element, message);
 }
 
 fn read_columns(arguments: &Arguments, key: &str, diagnostics: &Diagnostics) -> Vec<LitStr> {

@@ -9,7 +9,7 @@ use syn::spanned::Spanned;
 
 use crate::runtime_path::RuntimePath;
 
-use super::type_shape::{Shape, is_basic};
+use super::type_shape::{Shape, is_basic, list_problem};
 use super::{Column, ColumnKind, Role, error_span, unraw};
 
 const INSIDE: &str = "it lacks the type inside of this value object; write a column's type in its attribute, such as `stored_as = i32`; a newtype then converts with `TryFrom` and `From`";
@@ -148,10 +148,19 @@ impl Column {
         let (inner, cases, other): (_, &[_], _) = match (Shape::of(ty), self.role) {
             (Shape::Known(name), _) => (ty, &[], name),
             (Shape::Other(inner) | Shape::List(inner), Role::Id) => (inner, &[], "ID"),
+            (Shape::Map(value), _) => (
+                value,
+                &[
+                    ("IS_AGGREGATE", "AGGREGATE"),
+                    ("IS_VALUE_OBJECT", "COLLECTION"),
+                    ("IS_CHILD", "CHILDREN"),
+                ],
+                "COLLECTION",
+            ),
             (Shape::List(element), _) => (
                 element,
                 &[("IS_AGGREGATE", "AGGREGATE"), ("IS_CHILD", "CHILDREN")],
-                "LIST",
+                list_problem(element),
             ),
             (Shape::Other(inner), _) => (
                 inner,

@@ -5,6 +5,7 @@ mod children;
 mod children_code;
 mod column;
 mod column_code;
+mod conditional;
 mod defaults;
 mod derives;
 mod discriminator;
@@ -18,10 +19,11 @@ mod names;
 mod rename_all;
 mod repeated;
 mod source;
+mod stored_struct;
 mod type_shape;
 
 use proc_macro2::{Span, TokenStream};
-use syn::{Attribute, Field, Generics, Item, ItemStruct, Meta, Type};
+use syn::{Attribute, Field, Generics, Item, Meta, Type};
 
 use crate::attribute::{Arguments, Syntax};
 use crate::diagnostics::Diagnostics;
@@ -47,7 +49,8 @@ pub(crate) use names::{
 pub(crate) use rename_all::{label, read_rule};
 pub(crate) use repeated::expand_once;
 pub(crate) use source::Source;
-pub(crate) use type_shape::name_and_argument;
+pub(crate) use stored_struct::stored_struct;
+pub(crate) use type_shape::{is_spelled_option, name_and_argument};
 
 /// The item's kind for error messages, such as "an enum".
 pub(crate) fn kind(item: &Item) -> &'static str {
@@ -104,27 +107,6 @@ pub(crate) fn head(item: &Item) -> TokenStream {
             quote!(#keyword #name)
         }
         other => quote!(#other),
-    }
-}
-
-/// Returns the item if it is a struct with named fields; other items are errors.
-pub(crate) fn named_struct<'a>(
-    item: &'a Item,
-    attribute: &str,
-    diagnostics: &Diagnostics,
-) -> Option<&'a ItemStruct> {
-    match item {
-        Item::Struct(item) if matches!(item.fields, syn::Fields::Named(_)) => Some(item),
-        other => {
-            diagnostics.error(
-                head(other),
-                format!(
-                    "`#[{attribute}]` needs a struct with named fields, got {}",
-                    kind(other)
-                ),
-            );
-            None
-        }
     }
 }
 

@@ -10,6 +10,7 @@ use syn::{Attribute, Meta};
 use crate::attribute::split_at_commas;
 use crate::diagnostics::Diagnostics;
 
+use super::conditional::refuse_cfg_attr;
 use super::foreign_attributes::derives_foreign;
 
 /// Calls `expand` for the attribute `name` and its repetitions together.
@@ -19,6 +20,9 @@ pub(crate) fn expand_once(
     item: TokenStream,
     expand: fn(TokenStream, TokenStream) -> TokenStream,
 ) -> TokenStream {
+    let expand = |arguments: TokenStream, item| {
+        refuse_cfg_attr(name, item, |item| expand(arguments.clone(), item))
+    };
     if !may_repeat(name, &item) {
         return expand(arguments, item);
     }

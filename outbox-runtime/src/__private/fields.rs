@@ -277,12 +277,14 @@ macro_rules! remedy {
     (TIME, $attribute:tt) => { "use `time::OffsetDateTime` for a time and an `i64` for a duration, or enable sqlx's feature `chrono` for chrono's types" };
     (DECIMAL, $attribute:tt) => { "store cents in an `i64`, or enable sqlx's feature `rust_decimal` or `bigdecimal` on PostgreSQL" };
     (TRANSIENT, "value_object") => { "its type is not data; move the field out of the value object" };
-    (TRANSIENT, $attribute:tt) => { concat!("its type is not data; write `#[", $attribute, "(skip)]` on it, or store the value that it contains") };
+    (TRANSIENT, $attribute:tt) => { concat!("its type is not data; write `#[", $attribute, "(skip)]` on it, store the value that it contains, or pass it to the method that needs it") };
     (COLLECTION, $attribute:tt) => { concat!("no column has this type; write `#[", $attribute, "(json)]` on it") };
     (LIST, "value_object") => { remedy!(COLLECTION, "value_object") };
     (LIST, $attribute:tt) => { concat!("no column has a list of this type; write `#[", $attribute, "(json)]` on it, or `#[", $attribute, "(children = \"table\", column = \"name\")]`") };
+    (EVENTS, "aggregate") => { "the root collects the pending events; remove this field, and call `self.raise(event)`. Only a history that stays in the row needs `#[aggregate(json)]`" };
+    (EVENTS, $attribute:tt) => { concat!("only an aggregate collects pending events; remove this field, and return the event to the aggregate, which raises it. Only a history that stays in the row needs `#[", $attribute, "(json)]`") };
     (CHILDREN, "value_object") => { "a value object can't have children; write `#[value_object(json)]` on it, or `#[value_object(children)]` on a struct that only wraps the list" };
-    (CHILDREN, $attribute:tt) => { concat!("children have their own table; write `#[", $attribute, "(children = \"table\")]` on a `Vec` or an `Option` of them") };
+    (CHILDREN, $attribute:tt) => { concat!("children have their own table; write `#[", $attribute, "(children = \"table\")]` on a `Vec`, a map or an `Option` of them") };
     (VALUE_OBJECT, $attribute:tt) => { concat!("a value object has its own columns; write `#[", $attribute, "(embed)]` on it") };
     (ONE_COLUMN, $attribute:tt) => { "no column has the type inside of this value object; write a column's type in its attribute, such as `stored_as = i32`; a newtype then converts with `TryFrom` and `From`" };
     (AGGREGATE, $attribute:tt) => { "an aggregate is stored separately; store its id instead" };
@@ -308,6 +310,7 @@ problems! {
     OTHER = 13;
     ROOT = 14;
     ONE_COLUMN = 15;
+    EVENTS = 16;
 }
 
 /// Its use is the warning about `#[sqlx(rename)]` on a stored field.

@@ -232,3 +232,18 @@ fn macros_can_define_handlers() {
         assert_eq!(found, [has_call], "{consumer}");
     }
 }
+
+#[test]
+fn a_field_attribute_under_a_false_condition_has_no_effect() {
+    #[outbox_runtime::aggregate(table = "conditional_notes")]
+    struct ConditionalNote {
+        id: i64,
+        #[cfg_attr(not(test), aggregate(column = "renamed"))]
+        body: String,
+        root: outbox_runtime::AggregateRoot,
+    }
+
+    let mapping = <ConditionalNote as outbox_runtime::Persist<sqlx::Sqlite>>::table();
+    let text = format!("{mapping:?}");
+    assert!(text.contains("body") && !text.contains("renamed"), "{text}");
+}

@@ -40,7 +40,7 @@ pub enum RowLock {
 /// [`CustomPersistence`].
 #[diagnostic::on_unimplemented(
     message = "`{Self}` is not an aggregate that `{DB}` can store",
-    note = "use the struct that has `#[aggregate(...)]`, not its id, its child, or an `Option` or a `Vec` of it",
+    note = "use the struct that has `#[aggregate(...)]`, not its id, its child, or an `Option` or a `Vec` of it; the attribute replaces your own `impl Aggregate`",
     note = "each field needs sqlx's `Type`, `Encode` and `Decode` on this database, or one of `#[aggregate(json)]`, `embed` and `skip`",
     note = "with `persistence = custom`, implement `CustomPersistence<{DB}>`"
 )]

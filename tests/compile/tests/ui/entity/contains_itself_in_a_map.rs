@@ -1,0 +1,25 @@
+use std::collections::BTreeMap;
+
+use outbox_runtime::entity;
+use outbox_runtime::prelude::*;
+
+#[entity]
+pub struct Part {
+    id: i64,
+    #[entity(children = "parts")]
+    parts: BTreeMap<i64, Part>,
+}
+
+#[aggregate]
+pub struct Order {
+    id: i64,
+    #[aggregate(children = "lines")]
+    parts: Vec<Part>,
+    root: AggregateRoot,
+}
+
+pub async fn load(uow: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<Order> {
+    uow.get(&1).await
+}
+
+fn main() {}

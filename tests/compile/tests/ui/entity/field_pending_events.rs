@@ -1,0 +1,17 @@
+#![deny(deprecated)] // the warning of `cargo check`; `cargo build` fails with the same text
+
+use outbox_runtime::entity;
+use outbox_runtime::prelude::*;
+
+#[domain_event(version = 1)]
+pub enum LineEvent {
+    Paid,
+}
+
+#[entity]
+pub struct Line {
+    id: i64,
+    pending: Vec<LineEvent>,
+}
+
+fn main() {}

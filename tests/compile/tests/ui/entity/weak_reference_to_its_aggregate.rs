@@ -1,0 +1,23 @@
+#![deny(deprecated)] // the warning of `cargo check`; `cargo build` fails with the same text
+
+use outbox_runtime::entity;
+use outbox_runtime::prelude::*;
+
+#[entity]
+pub struct Line {
+    id: i64,
+    order: std::sync::Weak<Order>,
+}
+#[aggregate]
+pub struct Order {
+    id: i64,
+    #[aggregate(children = "lines")]
+    lines: Vec<Line>,
+    root: AggregateRoot,
+}
+
+pub async fn load(uow: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<Order> {
+    uow.get(&1).await
+}
+
+fn main() {}

@@ -32,7 +32,7 @@ pub(crate) fn aggregate(arguments: TokenStream, tokens: TokenStream) -> TokenStr
     let derives = derives::check(&mut repaired, !attribute.custom);
     let renames =
         (!attribute.custom).then(|| warn_of_renames(&repaired, "aggregate", &attribute.runtime));
-    let bare = without_field_attributes(&repaired, "aggregate");
+    let bare = crate::item::with_completion(&without_field_attributes(&repaired, "aggregate"));
     let error = diagnostics.first_error();
     output::assemble(
         quote!(#bare #derives #renames),

@@ -6,7 +6,6 @@ mod model;
 mod validate;
 
 use proc_macro2::TokenStream;
-use quote::ToTokens;
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
@@ -26,7 +25,7 @@ pub(crate) fn entity(arguments: TokenStream, tokens: TokenStream) -> TokenStream
     let bare = without_field_attributes(&item, "entity");
     let error = diagnostics.first_error();
     output::assemble(
-        bare.to_token_stream(),
+        crate::item::with_completion(&bare),
         model,
         diagnostics,
         |entity| {

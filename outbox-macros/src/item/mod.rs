@@ -9,6 +9,7 @@ mod conditional;
 mod defaults;
 mod derives;
 mod discriminator;
+mod editor;
 mod field;
 mod field_check;
 mod foreign_attributes;
@@ -35,6 +36,7 @@ pub(crate) use column::{Column, ColumnKind, Role, check_distinct, reject_keys};
 pub(crate) use column_code::{add_names, bounds, default_fields, is_option};
 pub(crate) use defaults::serde_defaults;
 pub(crate) use derives::{SerdeDerives, lists};
+pub(crate) use editor::{for_editors, with_completion};
 pub(crate) use field::{AnnotatedField, COLUMN_KEYS, find_id, read_runtime};
 pub(crate) use field_check::{FieldChecks, alias, declare_checked};
 pub(crate) use foreign_attributes::{

@@ -12,7 +12,6 @@ mod warnings;
 mod wrapper;
 
 use proc_macro2::TokenStream;
-use quote::ToTokens;
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
@@ -37,7 +36,7 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
     let bare = without_field_attributes(&item, "value_object");
     let error = diagnostics.first_error();
     output::assemble(
-        bare.to_token_stream(),
+        crate::item::with_completion(&bare),
         model,
         diagnostics,
         |value_object| {

@@ -19,7 +19,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
         requires_event,
         ..
     } = aggregate;
-    let (id, id_type) = (&aggregate.id.field, aggregate.id.stored_type());
+    let (id, id_type) = (&aggregate.id.field, aggregate.id.id_type());
     let raises = aggregate.events.iter().map(|event| {
         let span = error_span(event.span());
         let runtime = &runtime.at(span);
@@ -41,7 +41,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
     let code = quote! {
         #[automatically_derived]
         impl #runtime::Aggregate for #ident {
-            type Id = #id_type;
+            #id_type
             const TYPE: &'static ::core::primitive::str = #type_name;
             const __REQUIRES_EVENT: ::core::primitive::bool = #requires_event;
 

@@ -42,6 +42,7 @@ pub(super) fn persist(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStre
     quote! {
         #items
 
+        #[doc(hidden)]
         #[automatically_derived]
         impl<__DB: #runtime::Backend> #runtime::Persist<__DB> for #ident
         where

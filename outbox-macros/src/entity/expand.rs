@@ -31,7 +31,7 @@ pub(super) fn expand(entity: &Entity, rename_all: &str, runtime: &RuntimePath) -
     let defaults = default_fields(&entity.skipped);
     let types = columns().map(|column| column.column_type(runtime));
     let FieldChecks { items, refuse } = FieldChecks::new(ident, "entity", columns(), runtime);
-    let checked_id = id.stored_type();
+    let checked_id = id.id_type();
     let is_optional = is_option(id_type, runtime);
     let id_check = quote_spanned! {error_span(id_type.span())=>
         const _: () = ::core::assert!(
@@ -58,7 +58,7 @@ pub(super) fn expand(entity: &Entity, rename_all: &str, runtime: &RuntimePath) -
 
         #[automatically_derived]
         impl #runtime::Child for #ident {
-            type Id = #checked_id;
+            #checked_id
 
             fn child_id(child: &Self) -> &Self::Id {
                 &child.#id_field
@@ -73,6 +73,7 @@ pub(super) fn expand(entity: &Entity, rename_all: &str, runtime: &RuntimePath) -
             }
         }
 
+        #[doc(hidden)]
         #[automatically_derived]
         impl<__DB: #runtime::Values> #runtime::ChildRow<__DB> for #ident
         where

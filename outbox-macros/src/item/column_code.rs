@@ -28,6 +28,20 @@ impl Column {
         quote!(#runtime::#function::<__DB, #ty>(output, #value, #name, #equality)?;)
     }
 
+    /// The type `Id` of an aggregate or an entity with this id. rustdoc gets it without its check.
+    pub(crate) fn id_type(&self) -> TokenStream {
+        let (ty, checked) = (&self.ty, self.checked());
+        match self.kind {
+            ColumnKind::Plain => quote!(type Id = #ty;),
+            ColumnKind::Json | ColumnKind::Embedded => quote! {
+                #[cfg(doc)]
+                type Id = #ty;
+                #[cfg(not(doc))]
+                type Id = #checked;
+            },
+        }
+    }
+
     /// The function `write_id` of an aggregate or an entity with this id.
     pub(crate) fn write_id_function(&self, runtime: &RuntimePath) -> TokenStream {
         let write = self.write_value(&quote!(id), runtime);

@@ -88,6 +88,7 @@ pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> Token
             }
         }
 
+        #[doc(hidden)]
         #[automatically_derived]
         impl<__DB: #runtime::Values> #runtime::ValueObjectRow<__DB> for #ident
         where
@@ -200,6 +201,7 @@ fn composite_id(value_object: &ValueObject, runtime: &RuntimePath) -> TokenStrea
         .map(|(index, Column { field, ty, .. })| {
             let hash = name_hash(field);
             quote! {
+                #[doc(hidden)]
                 #[automatically_derived]
                 impl #runtime::IdPart<#hash> for #ident {
                     type Value = #ty;

@@ -60,6 +60,7 @@ fn implement(ident: &Ident, member: &Member, ty: &Type, runtime: &RuntimePath) -
         const _: () = {
             #declared
 
+            #[doc(hidden)]
             #[automatically_derived]
             impl #runtime::Children for #ident {
                 type Child = #list::Child;

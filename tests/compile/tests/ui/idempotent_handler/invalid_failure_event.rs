@@ -72,4 +72,9 @@ async fn two_arguments(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite
     Ok(())
 }
 
+#[idempotent_handler(key = "{message_id}", final_failure = by_reference)]
+async fn like_the_handler(_: &Ordered, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
 fn main() {}

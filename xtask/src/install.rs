@@ -208,6 +208,13 @@ pub(crate) fn with_maven(folder: &Path, project: &Path) -> Result<()> {
     Ok(fs::rename(part, folder)?)
 }
 
+/// Adds components to the toolchain that runs this task.
+pub(crate) fn with_rustup(components: &[&str]) -> Result<()> {
+    let mut rustup = Command::new(command::find("rustup").context("rustup is missing")?);
+    rustup.args(["component", "add"]).args(components);
+    run_installer(rustup)
+}
+
 /// Installs packages of conda-forge into a new folder.
 pub(crate) fn with_conda(folder: &Path, packages: &[&str]) -> Result<()> {
     let mut conda = Command::new(command::find("micromamba").context("micromamba is missing")?);

@@ -1,13 +1,10 @@
 //! Builds a program with a field that a database does not store. The tests in `ui/` only check their programs.
-//!
-//! The test calls rustc with the runtime that cargo has built for it, because trybuild would build all
-//! dependencies again.
 
 #![allow(clippy::expect_used)]
 
-use std::fs;
-use std::path::{Path, PathBuf};
-use std::process::Command;
+mod built;
+
+use built::{build, runtime};
 
 const AGGREGATE: &str = "#![allow(deprecated)]
 use outbox_runtime::prelude::*;
@@ -49,9 +46,6 @@ async fn clear<DB: Stores<Order>>(event: Envelope<OrderPaid>, uow: &mut UnitOfWo
 }
 "#;
 
-const BOTH_DATABASES: &str = "use outbox_runtime::{__private::sqlx, Outbox};
-pub struct Both(pub Outbox<sqlx::Sqlite>, pub Outbox<sqlx::Postgres>);";
-
 mod slow {
     use super::*;
 
@@ -91,43 +85,4 @@ mod slow {
             }
         }
     }
-}
-
-/// The newest build of the runtime with both databases.
-fn runtime() -> PathBuf {
-    let test = std::env::current_exe().expect("the test's path");
-    let files = fs::read_dir(test.parent().expect("a folder")).expect("the dependencies");
-    let mut builds: Vec<_> = files.map(|file| file.expect("a file").path()).collect();
-    builds.retain(|path| {
-        let name = path.file_name().unwrap_or_default().to_string_lossy();
-        name.starts_with("liboutbox_runtime-") && path.extension() == Some("rlib".as_ref())
-    });
-    builds.sort_by_key(|path| fs::metadata(path).and_then(|file| file.modified()).ok());
-    let newest = builds
-        .into_iter()
-        .rfind(|path| build(path, BOTH_DATABASES).is_empty());
-    newest.expect("a build of the runtime")
-}
-
-/// Builds a library, and returns its errors.
-fn build(runtime: &Path, program: &str) -> Vec<String> {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("unstorable_field");
-    fs::create_dir_all(&folder).expect("a folder");
-    fs::write(folder.join("program.rs"), program).expect("the program");
-    let dependencies = runtime.parent().expect("a folder").display();
-    let output = Command::new("rustc")
-        .args(["program.rs", "--edition=2024", "--crate-type=lib"])
-        .args(["--emit=llvm-bc", "--error-format=short", "-Awarnings"])
-        .arg(format!("-Ldependency={dependencies}"))
-        .arg(format!("--extern=outbox_runtime={}", runtime.display()))
-        .current_dir(folder)
-        .output()
-        .expect("rustc runs");
-    let text = String::from_utf8_lossy(&output.stderr);
-    let is_error = |line: &&str| {
-        line.contains(": error") || line.starts_with("error") && !line.contains("aborting due")
-    };
-    let errors: Vec<_> = text.lines().filter(is_error).map(str::to_owned).collect();
-    assert_eq!(output.status.success(), errors.is_empty(), "{text}");
-    errors
 }

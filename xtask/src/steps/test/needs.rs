@@ -154,6 +154,7 @@ impl Needs {
         needs.require(CURL.find(policy, report)?, "binary(=tutorial)");
         if options.runs(Part::Macros) {
             needs.require(find_compiler(report)?, "test(mistakes_are_compile_errors)");
+            needs.require(find_rust_analyzer(policy, report)?, "test(rust_analyzer::)");
         }
         if options.runs(Part::Core) {
             needs.require(
@@ -331,6 +332,30 @@ fn find_compiler(report: &mut Report) -> Result<bool> {
         Ok(match version.starts_with(wanted) {
             true => Outcome::Passed(version.trim().to_owned()),
             false => Outcome::NotExercised(format!("they need {wanted}x")),
+        })
+    })
+}
+
+/// Finds or installs it as a step, with the source of the standard library that it reads.
+fn find_rust_analyzer(policy: Policy, report: &mut Report) -> Result<bool> {
+    // rustup has a program of this name even without the component, so only a call shows whether it is installed.
+    let find = || {
+        let sysroot = process::capture(Command::new("rustc").args(["--print", "sysroot"])).ok()?;
+        let source = Path::new(sysroot.trim()).join("lib/rustlib/src/rust/library");
+        let version = process::capture(Command::new("rust-analyzer").arg("--version"));
+        version.ok().filter(|_| source.is_dir())
+    };
+    report.step("find rust-analyzer", || {
+        if find().is_none() && !policy.no_install {
+            let installed = install::with_rustup(&["rust-analyzer", "rust-src"]);
+            process::check_interrupted()?;
+            if let Err(error) = installed {
+                return Ok(Outcome::NotExercised(format!("{error:#}")));
+            }
+        }
+        Ok(match find() {
+            Some(version) => Outcome::Passed(version.trim().to_owned()),
+            None => Outcome::NotExercised("not installed".to_owned()),
         })
     })
 }

@@ -26,7 +26,7 @@ pub(crate) enum Part {
     Mysql,
     /// On MySQL, the tests of `faults` that can differ from MariaDB
     MysqlFaults,
-    /// The compile errors of the attributes
+    /// The compile errors of the attributes, and the attributes in rust-analyzer and rustdoc
     Macros,
     /// Each benchmark, with little data
     Benchmarks,

@@ -31,6 +31,16 @@ impl From<PaidBefore> for Paid {
     }
 }
 
+#[domain_event(version = 1)]
+#[derive(Debug)]
+pub struct Filled {}
+
+#[domain_event(transparent)]
+#[derive(Debug)]
+pub enum ShelfEvent {
+    Full(Filled),
+}
+
 #[value_object]
 #[derive(Debug, Clone)]
 pub struct Sku(String);
@@ -102,7 +112,7 @@ pub struct Order {
     root: AggregateRoot,
 }
 
-#[aggregate(stored_copy)]
+#[aggregate(events(ShelfEvent), stored_copy)]
 pub struct Shelf {
     #[aggregate(id, embed)]
     place: ShelfId,

@@ -4,7 +4,8 @@ use super::client::Editor;
 use crate::PROGRAM;
 
 /// The text before a field's type, and that type.
-const FIELDS: [(&str, &str); 23] = [
+const FIELDS: [(&str, &str); 24] = [
+    ("Full(", "Filled"),
     ("pub struct Sku(", "String"),
     ("pub struct Extras(", "Vec<Money>"),
     ("cents: ", "i64"),
@@ -31,7 +32,7 @@ const FIELDS: [(&str, &str); 23] = [
 ];
 
 /// The text before the cursor, the name to rename, and how often that name stays.
-const NAMES: [(&str, &str, usize); 24] = [
+const NAMES: [(&str, &str, usize); 27] = [
     ("fn ", "charge", 0),
     ("after = ", "charge", 0),
     ("fn ", "refund", 0),
@@ -44,6 +45,9 @@ const NAMES: [(&str, &str, usize); 24] = [
     ("struct ", "Placed", 0),
     ("struct ", "Paid", 0),
     ("struct ", "PaidBefore", 0),
+    ("struct ", "Filled", 0),
+    ("enum ", "ShelfEvent", 0),
+    ("    ", "Full", 0),
     ("struct ", "Order", 0),
     ("struct ", "Line", 0),
     ("struct ", "Sku", 0),

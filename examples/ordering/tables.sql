@@ -18,7 +18,7 @@ CREATE TABLE orders (
     payment_method_id INTEGER NOT NULL REFERENCES payment_methods,
     ship_to_street    TEXT    NOT NULL,
     ship_to_city      TEXT    NOT NULL,
-    placed            BOOLEAN NOT NULL,
+    status            TEXT    NOT NULL,
     version           INTEGER NOT NULL
 );
 

@@ -154,7 +154,7 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `root` | The `AggregateRoot`: the version and the raised events. Default: the field of this type. Its column is `version`. |
 /// | `json` | Stores the field as JSON, in one column. |
 /// | `embed` | Stores a `#[value_object]`, or an `Option` of one, in one column for each of its fields. `prefix = "price_"` sets the prefix of their names. Default: the field's name and `_`. On the id, it maps a composite key, by default without a prefix. |
-/// | `children = "order_lines"` | Stores a list, a set or an `Option` of an [`entity`](macro@entity), a value object or a plain value in its own table. |
+/// | `children = "order_lines"` | Stores a list, a set or an `Option` of an [`entity`](macro@entity), a value object or a plain value in its own table. Entities can also be in a `BTreeMap` or a `HashMap`, by their id. |
 /// | `read_only` | Loads the column, and never writes it. |
 /// | `generated`, `sequence = "order_ids"` | On the id: `UnitOfWork::next_id` takes it from the identity or serial column, or from this sequence. |
 /// | `skip` | Does not store the field. A loaded aggregate has its `Default`. |
@@ -241,6 +241,7 @@ pub fn entity(arguments: TokenStream, item: TokenStream) -> TokenStream {
 ///
 /// A newtype or an enum without data is one column, and needs no `embed`. An enum with data also has one for each field name.
 /// `rename_all` on the enum and `rename = "..."` on a variant set the labels. `stored_as = i32` stores the discriminant instead.
+/// On a newtype, `stored_as = i32` names the column's type. A load calls its `TryFrom<i32>`, and a save `From` on a clone.
 #[proc_macro_attribute]
 pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
     expand("value_object", arguments, item, value_object::value_object)

@@ -50,7 +50,8 @@ impl Buyer {
         });
     }
 
-    pub(crate) fn record_purchase(&mut self, id: &PaymentMethodId, cents: i64) {
+    /// A refund has negative `cents`.
+    pub(crate) fn record_spending(&mut self, id: &PaymentMethodId, cents: i64) {
         if let Some(method) = self.methods.iter_mut().find(|method| method.id == *id) {
             method.spent_cents += cents;
         }

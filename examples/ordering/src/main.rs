@@ -12,8 +12,8 @@ use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePool};
 use tokio::time::{sleep, timeout};
 
 use crate::buyer::{Buyer, BuyerId};
-use crate::order::Address;
-use crate::service::{draft_order, place_order, register_card, set_quantity};
+use crate::order::{Address, Quantity};
+use crate::service::{cancel_order, draft_order, place_order, register_card, set_quantity};
 
 type Failure = Box<dyn std::error::Error>;
 
@@ -58,21 +58,28 @@ async fn run_requests(outbox: &Outbox<Sqlite>) -> Result<(), Failure> {
         city: "York".to_owned(),
     };
     let products = [("lamp", 4_000), ("bulb", 300), ("rug", 9_000)];
-    let id = draft_order(outbox, payer, ship_to, &products).await?;
-    for (sku, quantity) in [("bulb", 4), ("rug", 0)] {
-        let change = || set_quantity(outbox, &id, sku, quantity);
+    let (id, items) = draft_order(outbox, payer, ship_to, &products).await?;
+    let [lamp, bulb, rug] = items.as_slice() else {
+        return Err("the order must have three items".into());
+    };
+    for (item, quantity) in [(bulb, Some(Quantity::try_from(4)?)), (rug, None)] {
+        let change = || set_quantity(outbox, &id, item, quantity);
         outbox.retry(change).await?;
     }
     let total_cents = outbox.retry(|| place_order(outbox, &id)).await?;
     println!("order {id} is placed for {total_cents} cents");
 
-    if let Err(error) = set_quantity(outbox, &id, "lamp", 2).await {
+    if let Err(error) = set_quantity(outbox, &id, lamp, None).await {
         println!("a later change is refused: {error}");
     }
 
-    let spent = wait_for_purchase(outbox, &buyer_id);
-    let spent_cents = timeout(Duration::from_secs(60), spent).await??;
-    println!("buyer {buyer_id} has spent {spent_cents} cents");
+    let limit = Duration::from_secs(60);
+    let spent = timeout(limit, wait_for_spending(outbox, &buyer_id, 0)).await??;
+    println!("buyer {buyer_id} has spent {spent} cents");
+
+    outbox.retry(|| cancel_order(outbox, &id)).await?;
+    let spent = timeout(limit, wait_for_spending(outbox, &buyer_id, spent)).await??;
+    println!("after the cancellation, buyer {buyer_id} has spent {spent} cents");
     Ok(())
 }
 
@@ -81,11 +88,11 @@ async fn load_buyer(outbox: &Outbox<Sqlite>, id: &BuyerId) -> Result<Buyer> {
     uow.get::<Buyer>(id).await
 }
 
-/// Waits until the handler has committed. Returns what the buyer has spent.
-async fn wait_for_purchase(outbox: &Outbox<Sqlite>, id: &BuyerId) -> Result<i64> {
+/// Waits until the handler has changed what the buyer has spent, and returns the new sum.
+async fn wait_for_spending(outbox: &Outbox<Sqlite>, id: &BuyerId, before: i64) -> Result<i64> {
     loop {
         let cents = load_buyer(outbox, id).await?.spent_cents();
-        if cents > 0 {
+        if cents != before {
             return Ok(cents);
         }
         sleep(Duration::from_millis(20)).await;

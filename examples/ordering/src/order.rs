@@ -1,5 +1,7 @@
 //! An order with line items and an address.
 
+use std::collections::btree_map::{BTreeMap, Entry};
+
 use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
 
@@ -18,7 +20,22 @@ pub(crate) struct OrderPlaced {
     pub(crate) total_cents: i64,
 }
 
-#[aggregate(table = "orders", events(OrderPlaced))]
+#[domain_event(version = 1, name = "ordering.order-cancelled")]
+pub(crate) struct OrderCancelled {
+    pub(crate) order_id: OrderId,
+    pub(crate) buyer_id: BuyerId,
+    pub(crate) payment_method_id: PaymentMethodId,
+    pub(crate) refund_cents: i64,
+}
+
+/// Only the event inside is stored, with its own name and version.
+#[domain_event(transparent)]
+pub(crate) enum OrderEvent {
+    Placed(OrderPlaced),
+    Cancelled(OrderCancelled),
+}
+
+#[aggregate(table = "orders", events(OrderEvent))]
 pub(crate) struct Order {
     #[aggregate(sequence = "order_ids")]
     id: OrderId,
@@ -27,8 +44,8 @@ pub(crate) struct Order {
     #[aggregate(embed)]
     ship_to: Address,
     #[aggregate(children = "line_items")]
-    items: Vec<LineItem>,
-    placed: bool,
+    items: BTreeMap<LineItemId, LineItem>,
+    status: Status,
     root: AggregateRoot,
 }
 
@@ -38,7 +55,41 @@ pub(crate) struct LineItem {
     pub(crate) id: LineItemId,
     pub(crate) sku: String,
     pub(crate) price_cents: i64,
-    pub(crate) quantity: i32,
+    pub(crate) quantity: Quantity,
+}
+
+#[value_object(rename_all = "snake_case")]
+#[derive(PartialEq)]
+enum Status {
+    Draft,
+    Placed,
+    Cancelled,
+}
+
+/// From 1 to 99 pieces. A load checks that too, because it calls `try_from`.
+#[value_object(stored_as = i32)]
+#[derive(Clone, Copy)]
+pub(crate) struct Quantity(u8);
+
+impl Quantity {
+    pub(crate) const ONE: Self = Self(1);
+}
+
+impl TryFrom<i32> for Quantity {
+    type Error = OrderError;
+
+    fn try_from(pieces: i32) -> Result<Self, OrderError> {
+        match u8::try_from(pieces) {
+            Ok(pieces @ 1..=99) => Ok(Self(pieces)),
+            _ => Err(OrderError::InvalidQuantity),
+        }
+    }
+}
+
+impl From<Quantity> for i32 {
+    fn from(quantity: Quantity) -> Self {
+        quantity.0.into()
+    }
 }
 
 #[value_object]
@@ -57,53 +108,82 @@ pub(crate) struct Address {
 pub(crate) enum OrderError {
     #[error("the order is already placed")]
     AlreadyPlaced,
+    #[error("only a placed order can be cancelled")]
+    NotPlaced,
     #[error("the order has no items")]
     Empty,
-    #[error("the order has no item `{0}`")]
-    UnknownItem(String),
+    #[error("the order has no item {0}")]
+    UnknownItem(LineItemId),
+    #[error("a quantity must be between 1 and 99")]
+    InvalidQuantity,
 }
 
 impl Order {
     pub(crate) fn draft(id: OrderId, payer: Payer, ship_to: Address, items: Vec<LineItem>) -> Self {
+        let items = items.into_iter().map(|item| (item.id.clone(), item));
         Self {
             id,
             payer,
             ship_to,
-            items,
-            placed: false,
+            items: items.collect(),
+            status: Status::Draft,
             root: AggregateRoot::new(),
         }
     }
 
-    /// A quantity of 0 removes the item.
-    pub(crate) fn set_quantity(&mut self, sku: &str, quantity: u16) -> Result<(), OrderError> {
-        if self.placed {
+    /// `None` removes the item.
+    pub(crate) fn set_quantity(
+        &mut self,
+        id: &LineItemId,
+        quantity: Option<Quantity>,
+    ) -> Result<(), OrderError> {
+        if self.status != Status::Draft {
             return Err(OrderError::AlreadyPlaced);
         }
-        let item = self.items.iter_mut().find(|item| item.sku == sku);
-        let item = item.ok_or_else(|| OrderError::UnknownItem(sku.to_owned()))?;
-        item.quantity = quantity.into();
-        self.items.retain(|item| item.quantity > 0);
+        let Entry::Occupied(mut item) = self.items.entry(id.clone()) else {
+            return Err(OrderError::UnknownItem(id.clone()));
+        };
+        match quantity {
+            Some(quantity) => item.get_mut().quantity = quantity,
+            None => drop(item.remove()),
+        }
         Ok(())
     }
 
     /// Returns the total in cents.
     pub(crate) fn place(&mut self) -> Result<i64, OrderError> {
-        if self.placed {
+        if self.status != Status::Draft {
             return Err(OrderError::AlreadyPlaced);
         }
         if self.items.is_empty() {
             return Err(OrderError::Empty);
         }
-        let cents = |item: &LineItem| item.price_cents * i64::from(item.quantity);
-        let total_cents: i64 = self.items.iter().map(cents).sum();
-        self.placed = true;
-        self.raise(OrderPlaced {
+        self.status = Status::Placed;
+        self.raise(OrderEvent::Placed(OrderPlaced {
             order_id: self.id.clone(),
             buyer_id: self.payer.buyer_id.clone(),
             payment_method_id: self.payer.payment_method_id.clone(),
-            total_cents,
-        });
-        Ok(total_cents)
+            total_cents: self.total_cents(),
+        }));
+        Ok(self.total_cents())
+    }
+
+    pub(crate) fn cancel(&mut self) -> Result<(), OrderError> {
+        if self.status != Status::Placed {
+            return Err(OrderError::NotPlaced);
+        }
+        self.status = Status::Cancelled;
+        self.raise(OrderEvent::Cancelled(OrderCancelled {
+            order_id: self.id.clone(),
+            buyer_id: self.payer.buyer_id.clone(),
+            payment_method_id: self.payer.payment_method_id.clone(),
+            refund_cents: self.total_cents(),
+        }));
+        Ok(())
+    }
+
+    fn total_cents(&self) -> i64 {
+        let cents = |item: &LineItem| item.price_cents * i64::from(item.quantity.0);
+        self.items.values().map(cents).sum()
     }
 }

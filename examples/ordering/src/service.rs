@@ -4,7 +4,9 @@ use outbox_runtime::prelude::*;
 use sqlx::Sqlite;
 
 use crate::buyer::{Buyer, PaymentMethod};
-use crate::order::{Address, LineItem, Order, OrderError, OrderId, OrderPlaced, Payer};
+use crate::order::{
+    Address, LineItem, LineItemId, Order, OrderError, OrderEvent, OrderId, Payer, Quantity,
+};
 
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum ServiceError {
@@ -46,38 +48,39 @@ pub(crate) async fn register_card(
     })
 }
 
-/// Creates an order with one piece of each product. A product is its SKU and its price in cents.
+/// Creates an order with one piece of each product, and returns its id and those of its items. A product is its SKU and
+/// its price in cents.
 pub(crate) async fn draft_order(
     outbox: &Outbox<Sqlite>,
     payer: Payer,
     ship_to: Address,
     products: &[(&str, i64)],
-) -> Result<OrderId> {
+) -> Result<(OrderId, Vec<LineItemId>)> {
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let id = uow.next_id::<Order>().await?;
     let item_ids = uow.next_ids::<LineItem>(products.len()).await?;
-    let items = item_ids.into_iter().zip(products);
+    let items = item_ids.iter().cloned().zip(products);
     let items = items.map(|(id, &(sku, price_cents))| LineItem {
         id,
         sku: sku.to_owned(),
         price_cents,
-        quantity: 1,
+        quantity: Quantity::ONE,
     });
     let mut order = Order::draft(id.clone(), payer, ship_to, items.collect());
     uow.add(&mut order).await?;
     uow.commit().await?;
-    Ok(id)
+    Ok((id, item_ids))
 }
 
 /// Updates or deletes one row of `line_items`, and increases the order's version.
 pub(crate) async fn set_quantity(
     outbox: &Outbox<Sqlite>,
     id: &OrderId,
-    sku: &str,
-    quantity: u16,
+    item: &LineItemId,
+    quantity: Option<Quantity>,
 ) -> Result<(), ServiceError> {
     let mut uow = outbox.begin(MessageContext::new()).await?;
-    uow.update(id, |order: &mut Order| order.set_quantity(sku, quantity))
+    uow.update(id, |order: &mut Order| order.set_quantity(item, quantity))
         .await??;
     Ok(uow.commit().await?)
 }
@@ -93,13 +96,22 @@ pub(crate) async fn place_order(
     Ok(total_cents)
 }
 
-#[idempotent_handler(consumer = "ordering.record-purchase", key = "{event.order_id}:v1")]
-async fn record_purchase(
-    event: Envelope<OrderPlaced>,
-    uow: &mut UnitOfWork<'_, Sqlite>,
-) -> Result<()> {
-    uow.update(&event.buyer_id, |buyer: &mut Buyer| {
-        buyer.record_purchase(&event.payment_method_id, event.total_cents);
-    })
-    .await
+pub(crate) async fn cancel_order(
+    outbox: &Outbox<Sqlite>,
+    id: &OrderId,
+) -> Result<(), ServiceError> {
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    uow.update(id, |order: &mut Order| order.cancel()).await??;
+    Ok(uow.commit().await?)
+}
+
+/// Gets each event of an order, so a refund never comes before its purchase.
+#[idempotent_handler(consumer = "ordering.spending", key = "{message_id}")]
+async fn record_spending(event: &OrderEvent, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
+    let (buyer_id, method, cents) = match event {
+        OrderEvent::Placed(it) => (&it.buyer_id, &it.payment_method_id, it.total_cents),
+        OrderEvent::Cancelled(it) => (&it.buyer_id, &it.payment_method_id, -it.refund_cents),
+    };
+    let record = |buyer: &mut Buyer| buyer.record_spending(method, cents);
+    uow.update(buyer_id, record).await
 }

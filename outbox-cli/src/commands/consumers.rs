@@ -1,4 +1,5 @@
 mod forget;
+mod move_to;
 mod pause;
 
 use anyhow::Result;
@@ -24,6 +25,8 @@ pub(crate) enum Command {
     Resume(pause::Args),
     /// End a consumer or a reader that no instance has; the waiting messages of a consumer become dead letters
     Forget(forget::Args),
+    /// Copy the keys of a stopped consumer to the service that takes it over, so that it repeats no effect there
+    Move(move_to::Args),
 }
 
 #[derive(Serialize)]
@@ -45,6 +48,7 @@ impl Command {
             Self::Pause(args) => args.pause(session).await,
             Self::Resume(args) => args.resume(session).await,
             Self::Forget(args) => args.forget(session).await,
+            Self::Move(args) => args.run(session).await,
         }
     }
 }

@@ -22,6 +22,7 @@ mod input;
 mod jobs;
 mod large_tables;
 mod messages;
+mod moves;
 #[cfg(all(feature = "mysql", feature = "console"))]
 mod mysql;
 mod order;

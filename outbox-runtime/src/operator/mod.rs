@@ -12,6 +12,7 @@ mod forget_consumer;
 pub mod incidents;
 pub mod inspect;
 mod mode;
+mod move_consumer;
 mod note;
 pub mod operations;
 mod pause;

@@ -22,6 +22,7 @@ pub use super::inspect::Pause;
 use super::inspect::{ActivityPoint, EventCursor, EventDetails, EventFilter, EventPage};
 use super::inspect::{DatabaseCheck, Finding, KnownNames, Services, Status};
 pub use super::mode::Mode;
+pub use super::move_consumer::{MoveError, MoveReport};
 use super::note::Note;
 pub use super::pause::{PauseError, PauseReport};
 pub use super::purge::PurgeError;
@@ -249,6 +250,17 @@ pub trait Operations: HasService + Debug + Send + Sync {
 
     /// See [`Outbox::forget_consumer`].
     async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error>;
+
+    /// See [`Outbox::move_consumer`].
+    async fn move_consumer(
+        &self,
+        consumer: &str,
+        to: &dyn Operations,
+        mode: Mode,
+    ) -> Result<MoveReport, MoveError> {
+        let (from, to) = (self.__service(), to.__service());
+        from.move_consumer(consumer, &to, mode).await
+    }
 
     /// See [`Outbox::pause_consumer`].
     async fn pause_consumer(&self, consumer: &str, mode: Mode) -> Result<PauseReport, PauseError>;

@@ -70,7 +70,7 @@ pub enum PauseError {
     Store(#[from] Error),
 }
 
-fn choices(known: &[String]) -> String {
+pub(super) fn choices(known: &[String]) -> String {
     match known {
         [] => "no consumer has started on this database".to_owned(),
         _ => format!("use one of {}", known.join(", ")),

@@ -68,6 +68,7 @@ pub use error::{ConflictMark, Error, ErrorClass, OnceError};
 pub use inbox::consumer_names::ConsumerNames;
 pub use inbox::consumers::{ConsumerList, HandlerKey, RegisteredHandler};
 pub(crate) use inbox::consumers::{MAX_UNSEEN, MIN_UPTIME, SEEN_INTERVAL};
+pub(crate) use inbox::moves::MovedPart;
 pub(crate) use inbox::outcomes::AwaitedMessage;
 pub use inbox::outcomes::WaitOutcome;
 pub use inbox::pauses::PauseRow;

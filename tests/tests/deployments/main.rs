@@ -18,6 +18,8 @@ mod database_broker;
 mod days;
 mod in_process;
 #[cfg(feature = "all-tests")]
+mod moved_consumers;
+#[cfg(feature = "all-tests")]
 mod own_writes;
 mod program;
 mod settings;

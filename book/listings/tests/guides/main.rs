@@ -6,6 +6,7 @@ mod crates;
 mod event_enums;
 mod late_events;
 mod lost_events;
+mod moving_a_consumer;
 mod personal_data;
 mod read_models;
 mod recurring;

@@ -10,7 +10,7 @@ use super::brokers::BrokerPair;
 use crate::app::checks;
 use crate::app::checks::unreachable::warn_about_unreachable;
 use crate::app::checks::unused::warn_about_unused;
-use crate::app::checks::{conflicts, debezium, stored_values, tenants};
+use crate::app::checks::{conflicts, debezium, moved_consumers, stored_values, tenants};
 use crate::app::error::AppError;
 use crate::app::running::{AppParts, RunningApp};
 use crate::app::tasks::broker_check::CheckedBroker;
@@ -71,6 +71,9 @@ impl Setup {
             handlers.warn_about_keys();
             warn_about_unreachable(handlers);
             conflicts::warn_about_timeouts(handlers, grace);
+            if let Some(broker) = pair.database_subscriber {
+                moved_consumers::warn_about_moves(&self.service, handlers, broker).await;
+            }
             // After all checks, because a program that can't start must not register its handlers. With a stricter
             // isolation level, two instances can conflict.
             let (service, options) = (&self.service, &self.consumer_options);

@@ -2,6 +2,7 @@
 
 pub(crate) mod conflicts;
 pub(super) mod debezium;
+pub(super) mod moved_consumers;
 pub(super) mod stored_values;
 pub(super) mod tables;
 pub(super) mod tenants;

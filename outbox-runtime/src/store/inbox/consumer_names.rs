@@ -30,6 +30,12 @@ impl ConsumerNames {
         found.map_or(stored, |(_, name)| name)
     }
 
+    /// The other names of a consumer, the newest last.
+    pub(crate) fn later(&self, stored: &str) -> Vec<String> {
+        let own = self.renames.iter().filter(|one| one.0 == stored);
+        own.map(|(_, name)| name.clone()).collect()
+    }
+
     /// Replaces a stored name by the newest one.
     pub(crate) fn show(&self, consumer: &mut Option<String>) {
         *consumer = consumer.as_deref().map(|name| self.shown(name).to_owned());

@@ -92,6 +92,13 @@ impl ConsumerList {
         starts
     }
 
+    /// When a consumer got its last event type, unless it has had all of them since the service's first start.
+    pub(crate) fn added_at(&self, consumer: &str) -> Option<OffsetDateTime> {
+        let own = self.added_later().into_iter();
+        own.filter_map(|(key, at)| (key.0 == consumer).then_some(at))
+            .max()
+    }
+
     /// The pause of the consumer with this stored name.
     pub fn pause_of(&self, consumer: &str) -> Option<&PauseRow> {
         self.pauses.iter().find(|pause| pause.consumer == consumer)

@@ -1,0 +1,67 @@
+//! The rows that a consumer takes to another service.
+//!
+//! A row travels as a JSON array, with UUIDs in hexadecimal and times in Unix microseconds. Each write can be repeated.
+//! Rate limits, delays and the records of crashes stay behind, because no effect depends on them.
+
+use time::OffsetDateTime;
+
+use crate::store::driver::query::Statement;
+use crate::store::driver::statement::Statements;
+use crate::store::{Session, SqlResult, Store};
+
+/// The row of `move_state.sql`, which describes its columns.
+type State = ((i64, i64), (i64, i64, i64), Time, Time);
+type Time = Option<OffsetDateTime>;
+
+/// Selects the statement that reads a kind of rows, and the one that writes them.
+#[derive(Clone, Copy)]
+pub(crate) struct MovedPart(fn(&Statements) -> [&Statement; 2]);
+
+impl MovedPart {
+    /// The time of the removed keys comes last, so that it covers those that retention removes during the move.
+    pub(crate) const ALL: [Self; 6] = [
+        Self(|sql| [&sql.move_keys_read, &sql.move_keys_write]),
+        Self(|sql| [&sql.move_discarded_read, &sql.move_keys_write]),
+        Self(|sql| [&sql.move_streams_read, &sql.move_streams_write]),
+        Self(|sql| [&sql.move_sagas_read, &sql.move_sagas_write]),
+        Self(|sql| [&sql.move_calls_read, &sql.move_calls_write]),
+        Self(|sql| [&sql.move_removed_read, &sql.move_removed_write]),
+    ];
+}
+
+impl Store {
+    /// `began` and `begins` are when the old and the new service added the consumer to their other ones.
+    pub(crate) async fn move_state(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+        (began, begins): (Time, Time),
+    ) -> SqlResult<State> {
+        let query = self.sql.move_state.query().bind(consumer);
+        query.bind(began).bind(begins).one(connection).await
+    }
+
+    /// Reads the page that begins at the place `text`, which is empty for the first one. Returns the place and the JSON
+    /// of each row. With `is_write`, it stores the JSON array `text` instead.
+    pub(crate) async fn move_page(
+        &self,
+        connection: &mut dyn Session,
+        (part, is_write): (MovedPart, bool),
+        consumer: &str,
+        text: &str,
+    ) -> SqlResult<Vec<(String, String)>> {
+        let [read, write] = part.0(&self.sql);
+        let query = if is_write { write } else { read }.query();
+        query.bind(consumer).bind(text).all(connection).await
+    }
+
+    /// Whether a consumer is new in this service, and no move has brought its keys.
+    pub(crate) async fn is_unmoved(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+    ) -> SqlResult<bool> {
+        let query = self.sql.move_missing.query().bind(consumer);
+        query.one(connection).await
+    }
+}

@@ -12,6 +12,7 @@
 //! - `tenant.rs` checks the tenant. The `Access` sets it in the transaction, and the `Stage` adds it to keys.
 //! - `group/` lets the units of work of several handlers share their statements.
 //! - `once/` adds the key and the answer of a request to the transaction.
+//! - `retry.rs` repeats an operation after a conflict, and `retry_lock.rs` lets its last attempt lock the aggregate.
 //! - `forgotten/` reports new aggregates and units of work that are dropped by mistake.
 
 mod aggregates;
@@ -21,6 +22,7 @@ mod group;
 mod once;
 mod outbox;
 mod retry;
+mod retry_lock;
 mod saga;
 mod saga_effects;
 mod stage;

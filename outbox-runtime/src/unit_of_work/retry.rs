@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use backon::{BackoffBuilder, ExponentialBuilder};
 
-use super::forgotten::{Notes, scoped};
+use super::forgotten::{Notes, scoped_with};
 use super::outbox::Outbox;
 use crate::store::{self, Backend, ConflictMark};
 
@@ -27,8 +27,13 @@ impl<DB: Backend> Outbox<DB> {
     /// It also retries "find or create": an [`Error::AlreadyExists`](crate::Error::AlreadyExists) for an id that
     /// [`find`](super::UnitOfWork::find) did not find in the same attempt. This ends after 3 attempts for one id.
     ///
-    /// If others change the same aggregate without a pause, all attempts can fail. With the database's default
-    /// isolation level, [`get_for_update`](super::UnitOfWork::get_for_update) prevents these conflicts.
+    /// The last attempt locks the aggregate of the latest conflict when it loads it, so that other writers can't overtake
+    /// it again. It fails with that conflict if it waits 5 seconds for the lock. If it is idle for 5 seconds while it has
+    /// the lock, the database ends its transaction. Handlers, joined transactions and SQLite take no such lock.
+    ///
+    /// If an aggregate changes all the time, let all its writers use
+    /// [`get_for_update`](super::UnitOfWork::get_for_update). With the database's default isolation level, they then
+    /// have no conflicts.
     ///
     /// ```
     /// # use outbox_runtime::prelude::*;
@@ -68,11 +73,13 @@ where
         .with_max_times(MAX_ATTEMPTS - 1)
         .with_jitter()
         .build();
-    let mut races = LostRaces::default();
+    let (mut races, mut attempts, mut conflict) = (LostRaces::default(), 0, None);
     loop {
+        attempts += 1;
         // The result ends with this block, so it need not be `Send`.
         let delay = {
-            let mut attempt = pin!(scoped(operation()));
+            let to_lock = conflict.take_if(|_| attempts == MAX_ATTEMPTS);
+            let mut attempt = pin!(scoped_with(to_lock, operation()));
             let result = attempt.as_mut().await;
             let notes = Notes::of(attempt);
             let Err(error) = &result else {
@@ -81,6 +88,7 @@ where
                 }
                 return result;
             };
+            conflict = notes.conflict.or(conflict);
             let repeats = is_version_conflict(error)
                 || is_serialization_failure(error)
                 || notes.lost_race.is_some_and(|id| races.repeats(id));

@@ -4,9 +4,10 @@ use std::sync::Arc;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::forgotten::Tracker;
+use super::forgotten::{Tracker, note_begin};
 use super::group::PendingCommits;
 use super::outbox::Outbox;
+use super::retry_lock::RetryLock;
 use super::saga_effects::SagaEffects;
 use super::stage::Stage;
 use super::transaction::access::{Access, Link};
@@ -82,6 +83,7 @@ pub struct UnitOfWork<'a, DB: Backend> {
     pub(super) is_joined: bool,
     /// Whether the transaction must be checked, because user code had access to its connection.
     pub(super) needs_check: bool,
+    pub(super) retry_lock: RetryLock,
 }
 
 /// The state of a unit of work when the savepoint was created.
@@ -105,11 +107,9 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// Cancelling it has no effect.
     pub async fn begin(&self, context: MessageContext) -> Result<UnitOfWork<'static, DB>, Error> {
-        Ok(UnitOfWork::new(
-            self.clone(),
-            Link::Idle,
-            self.complete(context)?,
-        ))
+        let mut unit = UnitOfWork::new(self.clone(), Link::Idle, self.complete(context)?);
+        note_begin(&mut unit.retry_lock);
+        Ok(unit)
     }
 
     /// Begins a unit of work in a handler's transaction.
@@ -151,6 +151,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             has_scheduled: false,
             saga: None,
             unanswered: None,
+            retry_lock: RetryLock::default(),
         }
     }
 
@@ -319,7 +320,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             {
                 Error::DeferredTransaction { source }
             }
-            error => error,
+            error => self.retry_lock.explain(error),
         }
     }
 
@@ -338,7 +339,8 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
                 .await
                 .map_err(Error::database(
                     "continuing a transaction that has ended or in which a statement has failed",
-                ))?;
+                ))
+                .map_err(|error| self.retry_lock.explain(error))?;
             self.needs_check = false;
         }
         Ok(())

@@ -23,6 +23,8 @@ mod joined;
 mod joined_events;
 #[cfg(feature = "all-tests")]
 mod large;
+#[cfg(feature = "all-tests")]
+mod last_attempt;
 mod limits;
 mod not_committed;
 mod other_rows;

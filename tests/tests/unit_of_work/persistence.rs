@@ -268,3 +268,33 @@ async fn a_unique_constraint_of_the_user_is_not_reported_as_an_aggregate_that_ex
     let error = add(Member::new(2, "a@example.org", false)).await;
     assert!(matches!(error, Err(Error::NotInserted { .. })), "{error:?}");
 }
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_load_that_ignores_the_lock_keeps_its_version_check_in_the_last_attempt() {
+    let fixture = outbox_tests::postgres().await;
+    fixture
+        .run_sql(
+            "CREATE TABLE basket (id bigint PRIMARY KEY, version bigint NOT NULL);
+             CREATE TABLE basket_item (basket bigint NOT NULL, item text NOT NULL);
+             INSERT INTO basket VALUES (1, 1)",
+        )
+        .await;
+    let stored = fixture.outbox.retry(|| async {
+        let mut uow = fixture.outbox.begin(MessageContext::new()).await?;
+        let mut basket = uow.get::<Basket>(&BasketId::from(1)).await?;
+        let overtake = "UPDATE basket SET version = version + 1";
+        fixture.run_sql(overtake).await;
+        basket.put("tea");
+        uow.save(&mut basket).await?;
+        uow.commit().await
+    });
+    assert!(matches!(
+        stored.await,
+        Err(Error::VersionConflict {
+            expected_version: 10,
+            ..
+        })
+    ));
+    assert_eq!(fixture.events().await, 0);
+}

@@ -43,6 +43,10 @@ pub trait TransactionStore: Database {
     /// The same for a transaction whose statements wait only a short time for a lock, and see each other's commits.
     const BEGIN_WITH_LOCK_TIMEOUT: &'static str;
 
+    /// The SQL before and after the lock of `retry`. The first limits waits and idle times, and the second lifts the limit
+    /// of waits. A database with a single writer needs none.
+    const AROUND_RETRY_LOCK: [&'static str; 2] = [""; 2];
+
     /// Hides the type of a connection.
     fn erase_connection(connection: PoolConnection<Self>) -> Box<dyn PooledSession>;
 

@@ -55,6 +55,10 @@ impl TransactionStore for MySql {
     const BEGIN_OWN: &'static str = begin!(", wait_timeout = 5");
     const BEGIN_WITH_LOCK_TIMEOUT: &'static str =
         begin!(", wait_timeout = 5, innodb_lock_wait_timeout = 1, lock_wait_timeout = 1");
+    const AROUND_RETRY_LOCK: [&'static str; 2] = [
+        include_str!("sql/retry_lock_begin.sql"),
+        include_str!("sql/retry_lock_end.sql"),
+    ];
 
     fn erase_connection(connection: PoolConnection<Self>) -> Box<dyn PooledSession> {
         Box::new(Pooled::new(connection))

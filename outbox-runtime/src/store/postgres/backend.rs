@@ -33,6 +33,11 @@ impl TransactionStore for Postgres {
     const BEGIN_WITH_LOCK_TIMEOUT: &'static str =
         "BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = '1s'";
 
+    const AROUND_RETRY_LOCK: [&'static str; 2] = [
+        include_str!("sql/retry_lock_begin.sql"),
+        include_str!("sql/retry_lock_end.sql"),
+    ];
+
     fn erase_connection(connection: PoolConnection<Self>) -> Box<dyn PooledSession> {
         Box::new(connection)
     }

@@ -3,6 +3,8 @@
 use std::any::Any;
 use std::collections::HashMap;
 
+use futures_util::TryFutureExt;
+
 use crate::service::dead_connection;
 use crate::store::{AggregateKind, Backend, BoxedAggregate, Error, IdValue, RowLock};
 use crate::unit_of_work::group::{AnyId, LOCKS};
@@ -14,6 +16,7 @@ const IDS_PER_QUERY: usize = 1_000;
 
 const LOADING: &str = "loading an aggregate";
 
+#[derive(Clone, Copy)]
 pub(super) enum Wanted<'a> {
     Ids(&'a [&'a dyn IdValue]),
     /// The index and the values of a unique key.
@@ -117,6 +120,12 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             }
             None => self.query(kind, wanted, lock).await?,
         };
+        if let Some(busy) = found.iter().find(|one| self.retry_lock.wants(one))
+            && lock == RowLock::None
+        {
+            Box::pin(self.lock_for_retry(kind, busy.id())).await?;
+            found = Box::pin(self.query(kind, wanted, lock)).await?;
+        }
         if is_plain {
             self.access.could_share(was_exclusive);
         }
@@ -141,6 +150,27 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         }
         self.step.finish();
         Ok(found)
+    }
+
+    /// Locks an aggregate for the last attempt of `retry`, with a limit on the wait.
+    async fn lock_for_retry(
+        &mut self,
+        kind: &'static AggregateKind<DB>,
+        id: &dyn IdValue,
+    ) -> Result<(), Error> {
+        let [limit, restore] = DB::AROUND_RETRY_LOCK.map(str::to_owned);
+        let connection = self.access.writer(&self.outbox).await?;
+        self.retry_lock.is_taken = true;
+        let lock = async {
+            DB::run(connection, limit).await?;
+            let locked = kind.load(connection, &[id], RowLock::ForUpdate).await;
+            // After a failure too, because a rollback to a savepoint need not restore it.
+            locked.and(DB::run(connection, restore).await)
+        };
+        let lock = lock.map_err(Error::database(LOADING));
+        let locked = self.outbox.inner.unless_lost(LOADING, lock).await;
+        // Each error counts, because a view or a custom load may support no lock.
+        locked.map_err(|error| self.retry_lock.give_up(error))
     }
 
     async fn query(
@@ -197,6 +227,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                     self.outbox.notice(error);
                 }
             })
+            .map_err(|error| self.retry_lock.explain(error))
     }
 }
 

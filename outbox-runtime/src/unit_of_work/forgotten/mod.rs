@@ -3,7 +3,7 @@
 //! A drop looks the same after a mistake and after an early return, so what happens around it decides:
 //!
 //! - `scope.rs`: the call of a handler and an attempt of `Outbox::retry` have a result. A drop is a mistake if it is
-//!   `Ok`. The scope also recognises a lost race of "find or create".
+//!   `Ok`. The scope also recognises a lost race of "find or create", and keeps the last version conflict.
 //! - `tasks.rs`: elsewhere, the last commit of the same task is the evidence.
 //! - `dropped.rs`: the commit of a joined transaction is refused.
 //! - `tracker.rs`: the part of a unit of work that informs them.
@@ -27,6 +27,7 @@ mod tracker;
 pub(super) use dropped::{JoinMark, dropped_change};
 pub(super) use report::Forgotten;
 pub(crate) use scope::{Notes, in_handler, scoped};
+pub(super) use scope::{note_begin, note_conflict, scoped_with};
 pub(super) use scope::{note_connection, note_error, note_joined_write, note_own_commit};
 pub(super) use tasks::transaction_committed;
 pub(super) use tracker::Tracker;

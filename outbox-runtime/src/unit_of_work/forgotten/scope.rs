@@ -12,6 +12,7 @@ use super::report::Forgotten;
 use crate::domain::{FirstEvent, Stamp};
 use crate::lock::lock;
 use crate::store::Error;
+use crate::unit_of_work::retry_lock::{Conflict, RetryLock};
 
 tokio::task_local! {
     /// Only one task uses it. With a `RefCell`, the future of `Outbox::retry` could not be `Sync`.
@@ -55,6 +56,10 @@ pub(crate) struct Notes {
     pub(crate) forgotten: Option<Forgotten>,
     /// The hash of an id that was not found, and whose `add` then failed with [`Error::AlreadyExists`].
     pub(crate) lost_race: Option<u64>,
+    /// The last version conflict. The last attempt of `retry` begins with that of an earlier one.
+    pub(crate) conflict: Option<Box<Conflict>>,
+    /// The number of units of work that have begun.
+    units: usize,
     /// The hashes of the ids that were not found.
     misses: Vec<u64>,
     /// The last rollback. An older aggregate is dropped on purpose.
@@ -63,8 +68,35 @@ pub(crate) struct Notes {
 
 /// Runs `code` in a scope. [`Notes::of`] returns the notes afterwards.
 pub(crate) fn scoped<F: Future>(code: F) -> TaskLocalFuture<Mutex<Notes>, F> {
+    scoped_with(None, code)
+}
+
+/// Like [`scoped`], but the unit of work that had `conflict` locks its aggregate.
+pub(crate) fn scoped_with<F: Future>(
+    conflict: Option<Box<Conflict>>,
+    code: F,
+) -> TaskLocalFuture<Mutex<Notes>, F> {
     super::observe_aggregates();
-    NOTES.scope(Mutex::default(), code)
+    let notes = Notes {
+        conflict,
+        ..Notes::default()
+    };
+    NOTES.scope(Mutex::new(notes), code)
+}
+
+/// Numbers a new unit of work, unless a handler runs, whose transaction can have other locks.
+pub(crate) fn note_begin(own: &mut RetryLock) {
+    if HANDLER.try_with(|_| ()).is_err() {
+        note(|notes| {
+            notes.units += 1;
+            own.unit = notes.units;
+            own.conflict = notes.conflict.take_if(|one| one.unit == own.unit);
+        });
+    }
+}
+
+pub(crate) fn note_conflict(conflict: Conflict) {
+    note(|notes| notes.conflict = Some(Box::new(conflict)));
 }
 
 impl Notes {

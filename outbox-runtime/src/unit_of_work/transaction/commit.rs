@@ -184,7 +184,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                 batch
                     .write(connection, &self.outbox.inner.typed.store)
                     .await
-                    .map_err(mark_unknown_outcome)?;
+                    .map_err(|error| self.retry_lock.explain(mark_unknown_outcome(error)))?;
             } else {
                 self.write_batch(batch).await?;
             }

@@ -26,6 +26,8 @@ mod large;
 #[cfg(feature = "all-tests")]
 mod last_attempt;
 mod limits;
+#[cfg(feature = "all-tests")]
+mod missing;
 mod not_committed;
 mod other_rows;
 mod persistence;

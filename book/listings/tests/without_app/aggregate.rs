@@ -185,6 +185,11 @@ where
 
     let mut uow = outbox.begin(MessageContext::new()).await?;
     assert!(uow.find::<Order>(&id).await?.is_none());
+    // ANCHOR: update_if_exists
+    uow.update_if_exists(&id, |order: &mut Order| order.remove_item("rug"))
+        .await??; // `None` if the order was removed
+    // ANCHOR_END: update_if_exists
+    uow.commit().await?;
     Ok(())
 }
 

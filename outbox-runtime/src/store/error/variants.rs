@@ -88,7 +88,9 @@ pub enum Error {
         aggregate_id: String,
     },
     /// The aggregate does not exist.
-    #[error("{aggregate_type} {aggregate_id} does not exist; use `find` if it may be missing")]
+    #[error(
+        "{aggregate_type} {aggregate_id} does not exist; use `find` or `update_if_exists` if it may be missing"
+    )]
     NotFound {
         /// The aggregate's type.
         aggregate_type: &'static str,

@@ -1,6 +1,6 @@
 use std::fmt;
 use std::sync::Arc;
-use std::time::{SystemTime, UNIX_EPOCH};
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use uuid::{NoContext, Timestamp, Uuid};
 
@@ -40,12 +40,11 @@ impl Clock {
         Self(None)
     }
 
-    /// The current time, at least 1970-01-01.
+    /// The current time, at least 1970-01-01. It has whole microseconds, because databases store no more.
     pub fn now(&self) -> SystemTime {
-        match &self.0 {
-            None => SystemTime::now(),
-            Some(now) => now().max(UNIX_EPOCH),
-        }
+        let now = self.0.as_ref().map_or_else(SystemTime::now, |now| now());
+        let since = now.duration_since(UNIX_EPOCH).unwrap_or_default();
+        UNIX_EPOCH + Duration::new(since.as_secs(), since.subsec_micros() * 1_000)
     }
 
     /// Creates a UUID of version 7. It is unique even if the clock is wrong.
@@ -72,7 +71,6 @@ impl fmt::Debug for Clock {
 #[cfg(test)]
 mod tests {
     use std::collections::HashSet;
-    use std::time::Duration;
 
     use super::*;
 

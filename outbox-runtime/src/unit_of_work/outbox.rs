@@ -109,6 +109,8 @@ impl<DB: Backend> Outbox<DB> {
 
     /// The current time in UTC, by the [clock](OutboxBuilder::clock) of this process. Use it instead of the system clock,
     /// so that the test kit can set and advance it.
+    ///
+    /// It has whole microseconds, so it equals itself after a load from a row. Two quick calls can return the same time.
     pub fn now(&self) -> OffsetDateTime {
         let since = self
             .inner

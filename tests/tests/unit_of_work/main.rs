@@ -36,5 +36,7 @@ mod savepoints;
 mod stored_values;
 #[cfg(feature = "all-tests")]
 mod tables;
+#[cfg(feature = "all-tests")]
+mod times;
 #[cfg(feature = "postgres")]
 mod unknown_outcome;

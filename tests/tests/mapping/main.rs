@@ -8,6 +8,7 @@
 )]
 
 mod board;
+mod changed_fields;
 mod child_columns;
 mod children;
 mod common_tables;

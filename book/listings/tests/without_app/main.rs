@@ -2,6 +2,7 @@
 #![allow(dead_code, reason = "listings show more than their tests use")]
 
 mod aggregate;
+mod changing_fields;
 mod custom_persistence;
 mod domain_event;
 mod edits;

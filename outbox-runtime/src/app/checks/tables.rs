@@ -5,7 +5,7 @@
 //!
 //! The app does not start if:
 //!
-//! - a table, a column or a sequence is missing
+//! - a table, a column or a sequence is missing. The problem has the `CREATE TABLE` or `ALTER TABLE`, which never runs
 //! - a column's type does not fit its field
 //! - two fields have the same column
 //! - an optional value object or a variant has a `NOT NULL` column
@@ -43,7 +43,8 @@ use crate::domain::Isolation;
 use crate::error::problem::Problem;
 use crate::store::{
     AggregateRegistration, Backend, ColumnMismatch, ColumnType, ColumnTypes, Error, Facts,
-    MappingProblem, SqlResult, StoredColumn, StoredTable, Table, TableMapping, create_statements,
+    MappingProblem, SqlResult, StoredColumn, StoredTable, Table, TableMapping, add_column,
+    create_statements,
 };
 use crate::unit_of_work::Outbox;
 
@@ -152,7 +153,7 @@ impl<DB: Backend> Check<'_, DB> {
                     .map(String::as_str)
                     .chain(archive),
             );
-            let is_complete = self.has_columns(table, stored, wanted, statements.next());
+            let is_complete = self.has_columns(part, stored, &fields, wanted, statements.next());
             self.check_types(connection, table, stored, &fields).await?;
             if !is_complete || fields.is_empty() {
                 continue;
@@ -179,11 +180,15 @@ impl<DB: Backend> Check<'_, DB> {
 
     fn has_columns(
         &mut self,
-        table: &Table,
+        part: usize,
         stored: &StoredTable,
+        fields: &[(&str, &ColumnType<DB>)],
         mut wanted: Vec<&str>,
         sql: Option<String>,
     ) -> bool {
+        let table = self.mapping.table(part);
+        let mut unmapped = Vec::from_iter(stored.columns.iter().map(|column| &column.name));
+        unmapped.retain(|name| !wanted.iter().any(|own| DB::is_same_column(own, name)));
         let mut seen = BTreeSet::new();
         wanted.retain(|name| stored.column::<DB>(name).is_none() && seen.insert(*name));
         if wanted.is_empty() {
@@ -194,6 +199,19 @@ impl<DB: Backend> Check<'_, DB> {
             Some(sql) => format!("create it:\n{}", sql.trim_end()),
             None => format!("create it with the columns {columns}"),
         };
+        let statements = wanted.iter().map(|name| {
+            let field = fields.iter().find(|(own, _)| own == name);
+            add_column(self.mapping, part, name, field.map(|(_, ty)| *ty))
+        });
+        // A view has no indexes.
+        let add = match (Option::<Vec<_>>::from_iter(statements), &stored.indexes) {
+            (Some(all), Some(_)) => format!("add them in a migration:\n{}", all.join("\n")),
+            _ => "add them".to_owned(),
+        };
+        let mut missing = format!("{subject} has no column(s) {columns}");
+        if !unmapped.is_empty() {
+            missing = format!("{missing}, and no field has {}", list(&unmapped));
+        }
         self.refuse(match (stored.columns.is_empty(), self.is_root(table)) {
             (true, true) => format!(
                 "{subject} does not exist; set another one with `#[aggregate(table = \"..\")]`, call \
@@ -201,16 +219,16 @@ impl<DB: Backend> Check<'_, DB> {
             ),
             (true, false) => format!("{subject} does not exist; set another one with `children = \"..\"`, or {create}"),
             (false, true) => format!(
-                "{subject} has no column(s) {columns}; add them, or write `#[aggregate(column = \"..\")]` or \
-                 `#[aggregate(skip)]` on the fields"
+                "{missing}; if you have renamed a field, keep its stored values with `#[aggregate(column = \"..\")]`. \
+                 Otherwise, write `#[aggregate(skip)]` on the fields, or {add}"
             ),
             (false, false) if wanted.contains(&"column") && wanted.contains(&"value") => format!(
                 "{subject} has no column(s) {columns}; a discriminator is a column with its value, as in \
                  `discriminator(owner_type = \"Order\")`"
             ),
             (false, false) => format!(
-                "{subject} has no column(s) {columns}; add them, or set their names with `column = \"..\"` on the \
-                 child's fields, and with `parent`, `position` or `order_by` on the aggregate's field"
+                "{missing}; if you have renamed a field or a struct, keep its stored values with `column = \"..\"` on the \
+                 child's field, or with `parent`, `position` or `order_by` on the aggregate's field. Otherwise, {add}"
             ),
         });
         false

@@ -82,9 +82,9 @@ pub use problem::MappingProblem;
 pub use registration::AggregateRegistration;
 pub(crate) use save::Save;
 pub(super) use sql::Syntax;
-pub(crate) use sql::create_statements;
 #[cfg(feature = "testing")]
 pub(crate) use sql::dump::{DumpedTable, TableDump, dump_mapped, dump_plain};
+pub(crate) use sql::{add_column, create_statements};
 pub use table::Table;
 pub use unique_key::UniqueKey;
 pub(crate) use unique_key::{DeclaredKey, MissedKey};

@@ -1,4 +1,4 @@
-//! The `CREATE` statements for the tables of an aggregate. The runtime never runs them.
+//! The `CREATE` and `ALTER` statements for the tables of an aggregate. The runtime never runs them.
 
 use std::collections::HashMap;
 use std::fmt::Write as _;
@@ -26,6 +26,39 @@ pub(crate) fn create_statements<DB: Values>(
     (0..=mapping.children.len())
         .map(|part| tables.statements(part))
         .collect()
+}
+
+/// The statement that adds a column to a table with rows, into which the old release still inserts. `ty` is the type of
+/// its field.
+///
+/// A required field gets a placeholder that is invalid SQL, because an invented default would become wrong data. A key
+/// gets no statement, because a new column would not identify the stored rows.
+pub(crate) fn add_column<DB: Values>(
+    mapping: &TableMapping,
+    part: usize,
+    name: &str,
+    ty: Option<&ColumnType<DB>>,
+) -> Option<String> {
+    // MySQL needs the parentheses for a long text.
+    const REQUIRED: &str = "NOT NULL DEFAULT (<value for old rows>)";
+    const PARTIAL: &str = "/* use an `Option` if stored rows have its variant or value object */";
+    let (table, child) = (mapping.table(part), (part > 0).then(|| mapping.child(part)));
+    let is_in = |names: &[String]| names.iter().any(|other| other == name);
+    let archive = child.map_or(mapping.archive.as_deref(), |child| child.archive);
+    let rest = match (ty, child) {
+        _ if is_in(&table.columns.ids) => return None,
+        (_, Some(child)) if is_in(&child.parent) => return None,
+        (_, Some(child)) if child.position_column() == Some(name) => {
+            format!("{} {REQUIRED}", DB::BIGINT)
+        }
+        (_, None) if name == mapping.version => format!("{} NOT NULL DEFAULT 1", DB::BIGINT),
+        _ if archive == Some(name) => DB::TIME_TYPE.to_owned(),
+        (Some(ty), _) if ty.is_option() => type_sql(ty),
+        (Some(ty), _) if is_in(&table.columns.optional) => format!("{} {PARTIAL}", type_sql(ty)),
+        _ => format!("{} {REQUIRED}", type_sql(ty?)),
+    };
+    let (table, name) = (table.quoted::<DB>(), DB::quote_name(name));
+    Some(format!("ALTER TABLE {table} ADD COLUMN {name} {rest};"))
 }
 
 struct Tables<'a, DB: Values> {

@@ -12,7 +12,7 @@ pub(super) mod subquery;
 mod syntax;
 mod write;
 
-pub(crate) use create::create_statements;
+pub(crate) use create::{add_column, create_statements};
 pub(super) use select::{Layout, Selection, lock, select};
 pub(crate) use syntax::Syntax;
 pub(super) use write::version_statements;

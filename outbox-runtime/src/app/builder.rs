@@ -350,7 +350,11 @@ impl<DB: Backend> App<DB> {
         let health = self.setup.health.clone();
         let skipped = self.setup.unchecked_tables.clone();
         let tables = Box::pin(check_aggregate_tables(&self.outbox, &skipped));
-        let started = self.setup.start(tables).await;
+        let mut started = self.setup.start(tables).await;
+        if let Err(AppError::Database(error)) = started {
+            let error = self.outbox.inner.name_limit(error).await;
+            started = Err(AppError::Database(error));
+        }
         if let Err(error) = &started {
             let reasons = error.reasons();
             for reason in &reasons {

@@ -14,7 +14,7 @@ use super::tasks::routing::RoutingCheck;
 #[cfg(feature = "metrics")]
 use super::tasks::sampling::Sampler;
 use crate::broker::{Routing, StartingApp};
-use crate::health::{HealthHandle, Milestone};
+use crate::health::{HealthHandle, Milestone, Problems};
 use crate::inbox::{ConsumerCounts, ConsumerPart, SUBSCRIPTION};
 use crate::policy::backoff::Backoff;
 use crate::relay::{RelayCounts, RelayPart};
@@ -121,7 +121,8 @@ impl RunningApp {
         if let Some(routing) = app.routing {
             runner.start(RoutingCheck(service.clone(), health.clone(), routing));
         }
-        runner.start(DatabaseCheck(service.clone(), health.clone()));
+        let problems = Problems::new(&health);
+        runner.start(DatabaseCheck(service.clone(), health.clone(), problems));
         #[cfg(feature = "recurring")]
         runner.start(app.recurring);
         for broker in app.brokers {

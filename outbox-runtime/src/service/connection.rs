@@ -129,10 +129,12 @@ impl Service {
             tokio::select! {
                 biased;
                 acquired = self.acquire_writable(generation) => {
+                    let acquired = acquired.inspect_err(|error| self.note_refusal(error));
                     return acquired.map_err(Error::database(ACQUIRING));
                 }
                 // The pool may be testing a dead connection.
                 () = pool.lost(generation) => {}
+                () = Box::pin(self.probe_while_waiting()), if self.database.has_server => {}
             }
         }
     }
@@ -192,8 +194,8 @@ impl Service {
         result.map_err(|error| self.name_full_pool(error))
     }
 
-    /// Replaces a timeout by its likely cause, if the pool is full while external calls run.
-    fn name_full_pool(&self, error: Error) -> Error {
+    /// Replaces a timeout by its likely cause, if the server is full, or the pool while external calls run.
+    pub(super) fn name_full_pool(&self, error: Error) -> Error {
         let Error::Database { operation, source } = &error else {
             return error;
         };
@@ -201,15 +203,17 @@ impl Service {
             || matches!(source, sqlx::Error::Io(error) if error.kind() == ErrorKind::TimedOut);
         let runs = self.long_runs.list();
         let calls = BTreeSet::from_iter(runs.iter().filter_map(|(_, run)| run.call));
-        if !is_timeout || calls.is_empty() || self.store.has_free_connection() {
-            return error;
-        }
-        let text = format!(
-            "all {} connections of the pool are in use while external calls run ({}); increase the pool, or reduce the \
-             `concurrency` of the calls that use it",
-            self.store.max_connections(),
-            Vec::from_iter(calls).join(", ")
-        );
+        let text = match self.reached_limit() {
+            _ if !is_timeout => return error,
+            Some(limit) => format!("timed out while {limit}"),
+            None if calls.is_empty() || self.store.has_free_connection() => return error,
+            None => format!(
+                "all {} connections of the pool are in use while external calls run ({}); increase the pool, or reduce \
+                 the `concurrency` of the calls that use it",
+                self.store.max_connections(),
+                Vec::from_iter(calls).join(", ")
+            ),
+        };
         Error::database(operation)(sqlx::Error::Io(io::Error::new(ErrorKind::TimedOut, text)))
     }
 

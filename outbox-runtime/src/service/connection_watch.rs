@@ -70,9 +70,11 @@ impl Service {
             };
             match timeout(CONNECT_TIMEOUT, connect).await {
                 Ok(Ok(connected)) => return connected,
-                // The health has the errors of the pool's connections.
-                _ => sleep(ANSWER_TIMEOUT).await,
+                // The health has the other errors from the pool's connections.
+                Ok(Err(error)) => self.note_refusal(&error),
+                Err(_) => {}
             }
+            sleep(ANSWER_TIMEOUT).await;
         }
     }
 

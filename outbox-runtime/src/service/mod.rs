@@ -6,6 +6,7 @@
 //! `signals.rs` notifies other processes. `connection.rs` keeps dead, blocked and read-only connections out of the pool.
 
 mod connection;
+mod connection_limit;
 mod connection_watch;
 mod long_runs;
 mod notifier;

@@ -19,6 +19,10 @@ pub(crate) struct PoolState {
     generation: AtomicU64,
     lost: Notify,
     suspect_until: Mutex<Option<Instant>>,
+    /// When the server last refused a connection because of a limit, and its answer.
+    pub(super) refusal: Mutex<Option<(Instant, String)>>,
+    /// Held by the task that asks the server for its limit.
+    pub(super) probing: tokio::sync::Mutex<()>,
     /// Held by the task that closes read-only connections.
     pub(super) replacing: tokio::sync::Mutex<()>,
     /// Held by the task that looks for dead connections.

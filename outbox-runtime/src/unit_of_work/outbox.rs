@@ -152,6 +152,13 @@ impl<DB: Backend> Outbox<DB> {
     /// All migrations run in one transaction, so a cancelled call applies all of them or none. Only migration 23 gets
     /// its own if it has to wait. On MySQL, the next call continues.
     pub async fn migrate(&self) -> Result<(), Error> {
+        match self.apply_migrations().await {
+            Err(error) => Err(self.inner.name_limit(error).await),
+            done => done,
+        }
+    }
+
+    async fn apply_migrations(&self) -> Result<(), Error> {
         self.inner.store.check_version().await?;
         // Only the warning depends on it, and a role need not be able to read the other tables.
         if let Ok(Some(other)) = self.tables_left_behind().await {

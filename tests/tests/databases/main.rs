@@ -9,6 +9,7 @@
 )]
 
 mod column_types;
+mod connection_limit;
 mod connections;
 mod documented_types;
 mod event_statements;

@@ -4,7 +4,7 @@ use async_trait::async_trait;
 use tokio::time::timeout;
 
 use crate::error::error_text;
-use crate::health::{DATABASE, HealthHandle};
+use crate::health::{DATABASE, HealthHandle, Problems};
 use crate::service::Service;
 use crate::store::Error;
 use crate::task::Task;
@@ -14,12 +14,13 @@ const INTERVAL: Duration = Duration::from_secs(5);
 /// The time limit for acquiring a connection and a ping.
 const TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Checks the database, and updates the readiness.
+/// Checks the database, and updates the readiness. A reached connection limit also degrades the health.
 ///
 /// The check also fails if the pool has no free connection, because requests would have to wait, too.
 pub(in crate::app) struct DatabaseCheck(
     pub(in crate::app) Service,
     pub(in crate::app) HealthHandle,
+    pub(in crate::app) Problems,
 );
 
 #[async_trait]
@@ -29,8 +30,11 @@ impl Task for DatabaseCheck {
     }
 
     async fn tick(&mut self) -> Result<Duration, Error> {
-        let Self(service, health) = &*self;
-        let reason = match timeout(TIMEOUT, ping(service)).await {
+        let Self(service, health, problems) = &*self;
+        let answer = timeout(TIMEOUT, ping(service)).await;
+        let limit = service.reached_limit();
+        problems.set("the connection limit", limit.clone());
+        let reason = match answer {
             Ok(Ok(())) => {
                 health.make_ready(DATABASE);
                 return Ok(INTERVAL);
@@ -40,10 +44,10 @@ impl Task for DatabaseCheck {
                 "the database can't be reached: {}",
                 error_text::of_error(&error)
             ),
-            Err(_) => format!(
+            Err(_) => limit.unwrap_or(format!(
                 "the database did not respond within {} s, or the pool had no free connection",
                 TIMEOUT.as_secs()
-            ),
+            )),
         };
         health.make_unready(DATABASE, reason);
         Ok(INTERVAL)

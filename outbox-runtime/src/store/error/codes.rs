@@ -37,6 +37,8 @@ pub(crate) enum Cause {
     /// The outbox does not match an [`Anchor`](crate::store::Anchor).
     LogChanged,
     DiskFull,
+    /// The server, the database or the role allows no further connection.
+    ConnectionLimit,
     /// The role lacks a privilege.
     NoPrivilege,
     Other,

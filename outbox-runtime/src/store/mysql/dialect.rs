@@ -137,10 +137,10 @@ impl Dialect for MySql {
             1290 | 1792 | 1836 => (Cause::ReadOnly, true),
             1021 | 1114 => (Cause::DiskFull, true),
             1044 | 1142 | 1143 | 1227 => (Cause::NoPrivilege, false),
-            // Too many connections or prepared statements.
-            1040 | 1203 | 1226 | 1461 => (Cause::Other, true),
-            // The statement was interrupted, has timed out, or has met a change of its table.
-            1317 | 1969 | 3024 | 1412 | 1615 => (Cause::Other, true),
+            1040 | 1203 | 1226 => (Cause::ConnectionLimit, true),
+            // The server has too many prepared statements; the statement was interrupted, has timed out, or has met a
+            // change of its table.
+            1461 | 1317 | 1969 | 3024 | 1412 | 1615 => (Cause::Other, true),
             // A deadlock has removed all savepoints. A missing function has the same number.
             NO_SAVEPOINT => (Cause::Other, error.message().contains("SAVEPOINT")),
             _ => return Some(of_sqlstate(error.code().unwrap_or_default())),

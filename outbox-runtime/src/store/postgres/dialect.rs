@@ -113,6 +113,7 @@ impl Dialect for Postgres {
             "55P03" => Cause::LockTimeout,
             "42501" => Cause::NoPrivilege,
             "53100" => Cause::DiskFull,
+            "53300" => Cause::ConnectionLimit,
             // `outbox_require_log` raises it.
             "OB001" => Cause::LogChanged,
             _ => class.cause,

@@ -123,9 +123,9 @@ pub use store::{
     NamesError, OnceError, Persist, RowLock, Stores, UniqueKey, ValueObject,
 };
 pub use unit_of_work::{
-    ChangeResult, EventLimits, EventStatement, EventStatementBuilder, IdempotencyKey, IfMatch,
-    Once, OnceRequest, OnceUnitOfWork, Outbox, OutboxBuilder, Savepoint, UnitOfWork,
-    is_version_conflict,
+    AggregateReport, ChangeResult, EventLimits, EventStatement, EventStatementBuilder,
+    IdempotencyKey, IfMatch, Once, OnceRequest, OnceUnitOfWork, Outbox, OutboxBuilder, Savepoint,
+    UnitOfWork, is_version_conflict,
 };
 
 /// A result whose error is [`Error`] by default.

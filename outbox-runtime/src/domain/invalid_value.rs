@@ -74,6 +74,15 @@ impl InvalidValue {
         self.details.extend([" (", &place, ")"]);
     }
 
+    /// Gives the same problem in different elements of a list the same text.
+    pub(crate) fn hide_indexes(&mut self) {
+        for segment in &mut self.path {
+            if let Segment::Index(_) = segment {
+                *segment = Segment::Entry;
+            }
+        }
+    }
+
     fn new(problem: impl Into<Cow<'static, str>>) -> Self {
         Self {
             problem: problem.into(),

@@ -31,6 +31,7 @@ mod transaction;
 mod work;
 
 pub use aggregates::if_match::IfMatch;
+pub use aggregates::report::AggregateReport;
 pub use aggregates::update::ChangeResult;
 pub(crate) use events::copies::CopiedEvents;
 pub use events::event_statement::{EventStatement, EventStatementBuilder};

@@ -41,6 +41,7 @@ mod startup_keys;
 mod startup_warnings;
 mod statements;
 mod steps;
+mod stored_aggregates;
 mod update;
 mod write_order;
 mod wrong_discriminator;

@@ -8,4 +8,5 @@ mod domain_event;
 mod edits;
 mod models;
 mod options;
+mod stored_aggregates;
 mod unit_of_work;

@@ -128,6 +128,16 @@ pub trait Values: Syntax {
     #[doc(hidden)]
     fn add_bytes(arguments: &mut Self::Arguments, value: Option<&[u8]>) -> Result<(), BoxDynError>;
 
+    /// Adds the value in a column, without a Rust type, so that it compares as the column sorts. It must not be `NULL`.
+    /// `labels` are those of an enum column.
+    #[doc(hidden)]
+    fn add_stored(
+        arguments: &mut Self::Arguments,
+        row: &Self::Row,
+        index: usize,
+        labels: &[String],
+    ) -> Result<(), BoxDynError>;
+
     /// Copies arguments.
     #[doc(hidden)]
     fn clone_arguments(arguments: &Self::Arguments) -> Self::Arguments;

@@ -107,7 +107,7 @@ pub struct AggregateKind<DB: Backend> {
     pub(crate) write_id: fn(&dyn IdValue, &mut Output<'_, DB>) -> Written,
     pub(super) write_key: fn(usize, &dyn Any, &mut Output<'_, DB>) -> Written,
     /// [`Persist::load`], unless it only calls `load_mapped`.
-    pub(super) own_load: Option<OwnLoad<DB>>,
+    pub(crate) own_load: Option<OwnLoad<DB>>,
 }
 
 impl<DB: Backend> AggregateKind<DB> {

@@ -231,7 +231,7 @@ pub(crate) struct LoadedRows<DB: Values> {
 }
 
 impl<DB: Backend> LoadedRows<DB> {
-    fn new(table: &'static TableMapping, rows: Vec<DB::Row>) -> SqlResult<Self> {
+    pub(super) fn new(table: &'static TableMapping, rows: Vec<DB::Row>) -> SqlResult<Self> {
         let layout = Layout::of::<DB>(table);
         let rows = sort_rows(&layout, rows)?;
         Ok(Self {
@@ -293,20 +293,46 @@ impl<DB: Backend> LoadedRows<DB> {
         Ok(all)
     }
 
+    fn begin_read(&self) -> Load<'_, DB> {
+        Load {
+            table: self.table,
+            layout: &self.layout,
+            rows: &self.rows,
+            snapshot: RefCell::new(Snapshot::empty(self.table)),
+            part: Cell::new(0),
+        }
+    }
+
+    /// Like [`read`](Self::read), for an aggregate that is never saved. The error has no id and no value.
+    pub(crate) fn inspect(
+        &self,
+        kind: &AggregateKind<DB>,
+        index: usize,
+    ) -> Result<Box<dyn Any>, String> {
+        let (load, part, own) = (&self.begin_read(), 0, &self.rows[index]);
+        let mut error = match (kind.read)(&AggregateRows { load, part, own }) {
+            Ok(aggregate) => return Ok(aggregate),
+            Err(error) => error,
+        };
+        let table = self.table.table(load.part.get());
+        // Other errors come from hand-written code, and can contain the value.
+        let (sqlx::Error::ColumnDecode { source, .. } | sqlx::Error::Decode(source)) = &mut error
+        else {
+            return Err(format!("table `{table}`: a row can't be read"));
+        };
+        if let Some(invalid) = source.downcast_mut::<InvalidValue>() {
+            invalid.hide_indexes();
+        }
+        Err(format!("table `{table}`: {}", error_text::describe(&error)))
+    }
+
     /// Creates the aggregate whose own row has this index.
     pub(crate) fn read(
         &self,
         kind: &AggregateKind<DB>,
         index: usize,
     ) -> SqlResult<BoxedAggregate<DB>> {
-        let (table, own) = (self.table, &self.rows[index]);
-        let load = Load {
-            table,
-            layout: &self.layout,
-            rows: &self.rows,
-            snapshot: RefCell::new(Snapshot::empty(table)),
-            part: Cell::new(0),
-        };
+        let (table, own, load) = (self.table, &self.rows[index], self.begin_read());
         let mut aggregate = (kind.read)(&AggregateRows {
             load: &load,
             part: 0,

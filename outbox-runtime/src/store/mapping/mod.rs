@@ -15,6 +15,7 @@
 //! | `erased.rs` | aggregates and ids without their types |
 //! | `output.rs` | receives the values of fields |
 //! | `load.rs` | loads aggregates with their children, in one query |
+//! | `scan.rs` | reads all aggregates of a type in pages |
 //! | `snapshot.rs`, `reload.rs` | the rows as they were loaded or saved |
 //! | `facts.rs` | what the catalog says about the tables |
 //! | `foreign_keys.rs` | the order of tables and rows that refer to each other |
@@ -48,6 +49,7 @@ mod problem;
 mod registration;
 mod reload;
 mod save;
+mod scan;
 mod snapshot;
 mod sql;
 mod stored_json;
@@ -81,6 +83,7 @@ pub use output::Output;
 pub use problem::MappingProblem;
 pub use registration::AggregateRegistration;
 pub(crate) use save::Save;
+pub(crate) use scan::Scan;
 pub(super) use sql::Syntax;
 #[cfg(feature = "testing")]
 pub(crate) use sql::dump::{DumpedTable, TableDump, dump_mapped, dump_plain};

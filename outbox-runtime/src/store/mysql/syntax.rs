@@ -71,6 +71,13 @@ impl Syntax for MySql {
         Vec::from_iter(rows.iter().map(|row| format!("({})", row.join(", ")))).join(", ")
     }
 
+    fn is_after(columns: &[String], values: &[String]) -> String {
+        let pairs = columns.iter().zip(values).rev();
+        pairs.fold("false".to_owned(), |rest, (column, value)| {
+            format!("({column} > {value} OR {column} = {value} AND {rest})")
+        })
+    }
+
     fn delete_from(table: &str, condition: &str) -> String {
         format!("DELETE c FROM {table} AS c WHERE {condition}")
     }

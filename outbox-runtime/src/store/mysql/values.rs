@@ -56,6 +56,32 @@ impl Values for MySql {
         Self::add(arguments, value)
     }
 
+    fn add_stored(
+        arguments: &mut MySqlArguments,
+        row: &MySqlRow,
+        index: usize,
+        labels: &[String],
+    ) -> Result<(), BoxDynError> {
+        let ty = row.try_column(index)?.type_info();
+        if !labels.is_empty() {
+            // An enum sorts by its number, but compares with a text as a text. An invalid label has the number 0.
+            let label = row.text(index)?;
+            let place = labels.iter().position(|one| *one == label);
+            Self::add(arguments, place.map_or(0, |place| place as u64 + 1))
+        } else if is_text(ty) || ty.name() == "DECIMAL" {
+            Self::add(arguments, row.text(index)?)
+        } else if <[u8] as Type<Self>>::compatible(ty) {
+            Self::add(arguments, row.bytes(index)?)
+        } else if <u64 as Type<Self>>::compatible(ty) {
+            Self::add(arguments, row.try_get::<u64, _>(index)?)
+        } else if is_integer(ty) {
+            Self::add(arguments, row.integer(index)?)
+        } else {
+            // Times and floats have the same bytes in a result and in an argument.
+            add_record(arguments, ty, &row.bytes(index)?)
+        }
+    }
+
     fn clone_arguments(arguments: &MySqlArguments) -> MySqlArguments {
         arguments.clone()
     }

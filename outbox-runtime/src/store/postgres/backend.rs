@@ -15,6 +15,7 @@ use sqlx::query::{Query, QueryScalar};
 use sqlx::types::Json;
 use sqlx::{
     Arguments, AssertSqlSafe, Connection, Decode, Encode, Executor, Pool, Row, Type, TypeInfo,
+    ValueRef,
 };
 
 use crate::store::driver::backend::split_query;
@@ -175,7 +176,7 @@ impl Values for Postgres {
     }
 
     fn add_null(arguments: &mut PgArguments, ty: &PgTypeInfo) -> Result<(), BoxDynError> {
-        arguments.add(Null(ty))
+        arguments.add(Encoded(ty, None))
     }
 
     fn encode<T: for<'q> Encode<'q, Self>>(
@@ -220,6 +221,16 @@ impl Values for Postgres {
 
     fn add_bytes(arguments: &mut PgArguments, value: Option<&[u8]>) -> Result<(), BoxDynError> {
         arguments.add(value)
+    }
+
+    fn add_stored(
+        arguments: &mut PgArguments,
+        row: &PgRow,
+        index: usize,
+        _: &[String],
+    ) -> Result<(), BoxDynError> {
+        let value = row.try_get_raw(index)?;
+        arguments.add(Encoded(&value.type_info(), Some(value.as_bytes()?)))
     }
 
     fn clone_arguments(arguments: &PgArguments) -> PgArguments {
@@ -274,18 +285,18 @@ impl Values for Postgres {
     }
 }
 
-/// A `NULL` of a type. A prepared statement keeps the types of its first arguments.
-struct Null<'t>(&'t PgTypeInfo);
+/// The bytes of a value, or `NULL`, with a type. A prepared statement keeps the types of its first arguments.
+struct Encoded<'t>(&'t PgTypeInfo, Option<&'t [u8]>);
 
-impl Type<Postgres> for Null<'_> {
+impl Type<Postgres> for Encoded<'_> {
     fn type_info() -> PgTypeInfo {
         <() as Type<Postgres>>::type_info()
     }
 }
 
-impl Encode<'_, Postgres> for Null<'_> {
-    fn encode_by_ref(&self, _: &mut PgArgumentBuffer) -> Result<IsNull, BoxDynError> {
-        Ok(IsNull::Yes)
+impl Encode<'_, Postgres> for Encoded<'_> {
+    fn encode_by_ref(&self, buffer: &mut PgArgumentBuffer) -> Result<IsNull, BoxDynError> {
+        Encode::<Postgres>::encode_by_ref(&self.1, buffer)
     }
 
     fn produces(&self) -> Option<PgTypeInfo> {

@@ -11,7 +11,9 @@ use sqlx::sqlite::{
     SqliteTransactionManager, SqliteTypeInfo,
 };
 use sqlx::types::Json;
-use sqlx::{Arguments, AssertSqlSafe, Decode, Encode, Executor, Pool, Row, Type};
+use sqlx::{
+    Arguments, AssertSqlSafe, Decode, Encode, Executor, Pool, Row, Type, TypeInfo, ValueRef,
+};
 use sqlx_core::transaction::TransactionManager;
 
 use crate::store::driver::backend::split_query;
@@ -176,6 +178,21 @@ impl Values for Sqlite {
 
     fn add_bytes(arguments: &mut SqliteArguments, value: Option<&[u8]>) -> Result<(), BoxDynError> {
         arguments.add(value)
+    }
+
+    /// Each value has its own type.
+    fn add_stored(
+        arguments: &mut SqliteArguments,
+        row: &SqliteRow,
+        index: usize,
+        _: &[String],
+    ) -> Result<(), BoxDynError> {
+        match row.try_get_raw(index)?.type_info().name() {
+            "INTEGER" => arguments.add(row.try_get::<i64, _>(index)?),
+            "REAL" => arguments.add(row.try_get::<f64, _>(index)?),
+            "TEXT" => arguments.add(row.try_get::<String, _>(index)?),
+            _ => arguments.add(row.try_get::<Vec<u8>, _>(index)?),
+        }
     }
 
     fn clone_arguments(arguments: &SqliteArguments) -> SqliteArguments {

@@ -5,6 +5,7 @@ mod children;
 mod create;
 #[cfg(feature = "testing")]
 pub(super) mod dump;
+pub(super) mod page;
 #[cfg(feature = "sqlx-mysql")]
 mod plain;
 mod select;

@@ -91,20 +91,15 @@ pub(in crate::store::mapping) fn select<DB: Values>(
     selection: Selection,
     row_lock: RowLock,
 ) -> String {
-    let loaded = quoted::<DB>("", table.loaded_names()).join(", ");
     let from = from::<DB>(table, selection);
     if table.children.is_empty() {
+        let loaded = quoted::<DB>("", table.loaded_names()).join(", ");
         let row_lock = match row_lock {
             RowLock::None => "",
             RowLock::ForUpdate => &for_update::<DB>(table, selection),
         };
         return format!("SELECT {loaded} {from}{row_lock}");
     }
-    let layout = Layout::of::<DB>(table);
-    let lock = match row_lock {
-        RowLock::None => "",
-        RowLock::ForUpdate => DB::FOR_UPDATE,
-    };
     // If each use evaluates a part again, only an order gives its rows the same numbers.
     let order = match DB::MATERIALIZED {
         "" => format!(
@@ -112,6 +107,22 @@ pub(in crate::store::mapping) fn select<DB: Values>(
             quoted::<DB>("", &table.root.columns.ids).join(", ")
         ),
         _ => String::new(),
+    };
+    with_children::<DB>(table, &from, &order, row_lock)
+}
+
+/// The query for the aggregates in `from`, which it numbers by `order`, and for their children.
+pub(super) fn with_children<DB: Values>(
+    table: &TableMapping,
+    from: &str,
+    order: &str,
+    row_lock: RowLock,
+) -> String {
+    let loaded = quoted::<DB>("", table.loaded_names()).join(", ");
+    let layout = Layout::of::<DB>(table);
+    let lock = match row_lock {
+        RowLock::None => "",
+        RowLock::ForUpdate => DB::FOR_UPDATE,
     };
     let mut owners = format!(
         "outbox_part0 AS {} (SELECT {loaded}{}, {} * row_number() OVER ({order}) AS outbox_number {from}{lock})",

@@ -53,6 +53,11 @@ pub trait Syntax: Dialect {
         format!("SELECT * FROM {}", Self::row_list(rows))
     }
 
+    /// The condition that a row sorts after these values, in a form for which the database uses an index.
+    fn is_after(columns: &[String], values: &[String]) -> String {
+        format!("({}) > ({})", columns.join(", "), values.join(", "))
+    }
+
     /// The part of `CREATE INDEX` before the columns. `name` is for a database that requires one.
     fn index_on(table: &Table, name: &str) -> String;
 

@@ -18,6 +18,7 @@ mod slow {
             "commit, one event",
             "begin_once",
             "change one of ten children",
+            "stored aggregates with ten children",
             "relay, drain",
             "log tailing",
             "handle in batches",

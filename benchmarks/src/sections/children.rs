@@ -41,7 +41,7 @@ pub(super) struct Item {
     price_cents: i64,
 }
 
-const CREATE_TABLES: &str = "
+pub(super) const CREATE_TABLES: &str = "
     DROP TABLE IF EXISTS cart_items, carts;
     TRUNCATE outbox_message;
     CREATE TABLE carts (id bigint PRIMARY KEY, owner text NOT NULL, version bigint NOT NULL);

@@ -80,6 +80,13 @@ pub(crate) async fn relay(bench: &Bench, arguments: &str) -> Result<()> {
         );
         return Ok(());
     }
+    if part == "check" {
+        println!(
+            "{}",
+            super::check::used_memory(bench, database, rows).await?
+        );
+        return Ok(());
+    }
     if part == "mysql" {
         let (outbox, idle) = (super::mysql::connect(database).await?, memory("VmRSS:")?);
         publish(&outbox, slow, rows).await?;

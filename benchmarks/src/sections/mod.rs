@@ -1,5 +1,6 @@
 mod backlog;
 mod brokers;
+mod check;
 mod children;
 mod commit;
 mod compile;
@@ -46,6 +47,7 @@ const ALL: &[Section] = sections! {
     "commit", "change aggregates and store their events", commit::run;
     "once", "commit with the key and the answer of a request", commit::once;
     "children", "change and load aggregates with children", children::run;
+    "check", "check all stored aggregates of a type", check::run;
     "wakeup", "the cost of waking the relay", commit::wakeup;
     "relay", "publish a backlog", relay::run;
     "import", "publish an import that the statistics lack", import::run;

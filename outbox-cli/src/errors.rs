@@ -122,7 +122,8 @@ fn code_of(error: &dyn DatabaseError) -> String {
             1142 | 1143 | 1227 => "42501",
             1290 | 1792 | 1836 => "25006",
             1021 | 1114 => "53100",
-            1040 | 1053 | 1203 => "53300",
+            1040 | 1203 | 1226 => "53300",
+            1053 => "57P03",
             _ => "",
         };
         return code.to_owned();
@@ -144,7 +145,10 @@ fn remedy(code: &str) -> &'static str {
         "42501" => "use another user, or grant the privileges that `outbox check` lists",
         "25006" | "8" => "use the primary database, with the right to write",
         "53100" | "13" => "free some disk space, and repeat the command",
-        "53300" | "57P03" | "5" => "try again later",
+        "53300" => {
+            "the server has reached a connection limit; stop an instance, or try again later"
+        }
+        "57P03" | "5" => "try again later",
         "26" => "check that the path names an SQLite database",
         "14" => "check the path of the file and its permissions; `?mode=rwc` creates a new one",
         _ => "run `outbox check`",

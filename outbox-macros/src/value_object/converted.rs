@@ -21,7 +21,8 @@ pub(super) fn body(ident: &Ident, stored: &Type, column: &Column, runtime: &Runt
         has_required: quote!(!#is_option),
         add_names: quote!(names.add_own(role, #type_name);),
         write: column.write_value(&quote!(self), runtime),
-        read: quote!(::core::result::Result::Ok(#value)),
+        // The value ends with `?`, so clippy would warn about `Ok(#value)`.
+        read: quote!(let __value = #value; ::core::result::Result::Ok(__value)),
         types: column.column_type(runtime),
     }
 }

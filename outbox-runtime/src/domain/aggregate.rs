@@ -72,7 +72,7 @@ pub trait Aggregate: Sized + Send + Sync + 'static {
 #[diagnostic::on_unimplemented(
     message = "the aggregate `{Self}` does not declare the event `{E}`",
     label = "this event is not declared",
-    note = "add `{E}` to `events(..)` in the `#[aggregate]` of `{Self}`"
+    note = "add `{E}` to `events(..)` in the `#[aggregate]` of `{Self}`; if an enum there wraps it, raise that variant instead"
 )]
 pub trait Raises<E: EventSet>: Aggregate {}
 

@@ -151,12 +151,13 @@ mod slow {
     /// The same value has a random id, and a time of the clock.
     #[tokio::test]
     async fn a_time_in_json_is_found_in_each_format() {
+        type Format = fn(Moment) -> String;
         fn stored(until: impl serde::Serialize, at: Moment) -> String {
             let (id, now) = (Uuid::new_v4(), SystemTime::now());
             let json = json!({ "id": id, "at": at.now, "seen": now, "term": { "until": until } });
             format!("'{json}'")
         }
-        let formats: [(fn(Moment) -> String, _); 3] = [
+        let formats: [(Format, _); 3] = [
             (|at| stored(day(at.crashes), at), "[2031,2,0,"),
             (
                 |at| stored(format!("{}T00:00:00Z", day(at.crashes).date()), at),

@@ -1,7 +1,7 @@
 //! Enums whose variants wrap events.
 
 use outbox_runtime::prelude::*;
-use outbox_runtime::testing::{envelope, event, raised};
+use outbox_runtime::testing::{RaisedEvent, envelope, event, raised};
 use outbox_runtime::{DecodeError, Message};
 
 #[domain_event(version = 3, name = "card.moved", key = "{card}:{lane}")]
@@ -53,7 +53,7 @@ fn an_aggregate_stores_the_event_inside() {
     assert!(card.root().pending_of::<Moved>().eq([&moved()]));
     let expected = [event(moved()), event(CardEvent::Archived(Archived))];
     assert_eq!(raised(&card), expected);
-    assert!(expected.iter().all(|one| one.is::<CardEvent>()));
+    assert!(expected.iter().all(RaisedEvent::is::<CardEvent>));
 }
 
 #[test]

@@ -415,6 +415,7 @@ async fn a_missing_column_is_an_error<DB: TestDatabase + Stores<Seat>>(fixture: 
         .check_aggregates(MessageContext::new(), |_: &Seat| Ok(()));
     let error = check.await.unwrap_err();
     assert!(matches!(error, Error::Database { .. }));
+    assert!(error.to_string().contains("migrations"), "{error}");
     assert!(format!("{error:?}").contains("r.label"), "{error:?}");
 }
 

@@ -187,7 +187,7 @@ where
     assert!(uow.find::<Order>(&id).await?.is_none());
     // ANCHOR: update_if_exists
     uow.update_if_exists(&id, |order: &mut Order| order.remove_item("rug"))
-        .await??; // `None` if the order was removed
+        .await??; // does nothing if the order was removed
     // ANCHOR_END: update_if_exists
     uow.commit().await?;
     Ok(())

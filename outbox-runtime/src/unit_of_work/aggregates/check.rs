@@ -11,6 +11,7 @@ use crate::store::{AggregateKind, Backend, Cause, Error, Scan, Stores, classify}
 use crate::unit_of_work::outbox::Outbox;
 
 const CHECKING: &str = "checking stored aggregates";
+const UNMIGRATED: &str = "checking stored aggregates, which needs the migrations of their tables";
 const PANICS: &str = "a decoder or the rule panics";
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(5);
 
@@ -100,7 +101,8 @@ impl<DB: Backend> Outbox<DB> {
                     "can't check each {name}: {}; use a role that can read all rows, or check each tenant",
                     error_text::of_error(&error)
                 )),
-                false => Error::database(CHECKING)(error),
+                false if classify(&error).is_transient => Error::database(CHECKING)(error),
+                false => Error::database(UNMIGRATED)(error),
             };
             let read = async { read.await.map_err(explain) };
             let page = self.inner.unless_lost(CHECKING, read).await?;

@@ -75,6 +75,11 @@ const OTHERS: &[(&str, &str, &str)] = &[
     ),
     (
         "domain_event",
+        "transparent",
+        "the events that the enum wraps are described",
+    ),
+    (
+        "domain_event",
         "unique_across_tenants",
         "`changes_of_the_app_are_judged` has its rule",
     ),

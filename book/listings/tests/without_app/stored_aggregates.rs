@@ -71,7 +71,7 @@ const ORDERS: &str = "
     CREATE TABLE orders (id bigint PRIMARY KEY, status text NOT NULL, address text, version bigint NOT NULL);
     INSERT INTO orders SELECT n, 'paid', 'Main Street', 1 FROM generate_series(1, 100000) AS n;
     UPDATE orders SET address = NULL WHERE id IN (17, 4711, 80412);
-    UPDATE orders SET status = 'payed' WHERE id IN (5, 6)";
+    UPDATE orders SET status = 'on_hold' WHERE id IN (5, 6)";
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]

@@ -6,7 +6,6 @@ use std::time::{Duration, Instant};
 
 use super::report::AggregateReport;
 use crate::domain::{Aggregate, Isolation, MessageContext};
-use crate::error::error_text;
 use crate::store::{AggregateKind, Backend, Cause, Error, Scan, Stores, classify};
 use crate::unit_of_work::outbox::Outbox;
 
@@ -99,7 +98,7 @@ impl<DB: Backend> Outbox<DB> {
             let explain = |error| match needs_all && classify(&error).cause == Cause::NoPrivilege {
                 true => Error::InvalidArgument(format!(
                     "can't check each {name}: {}; use a role that can read all rows, or check each tenant",
-                    error_text::of_error(&error)
+                    error.as_database_error().map_or("", |it| it.message())
                 )),
                 false if classify(&error).is_transient => Error::database(CHECKING)(error),
                 false => Error::database(UNMIGRATED)(error),

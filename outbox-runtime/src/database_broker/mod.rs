@@ -92,6 +92,8 @@ impl DatabaseBroker {
     ///
     /// Events of different outboxes have no order. If you add it to an existing service, new handlers without `start`
     /// skip the events from before their first start.
+    ///
+    /// An outbox with the database, schema and prefix of an earlier one is ignored, with a warning if its service differs.
     pub fn reading<DB: Backend>(self, outbox: &Outbox<DB>) -> Self {
         self.with(outbox.inner.service.clone())
     }
@@ -150,7 +152,7 @@ impl DatabaseBroker {
     }
 
     fn with(mut self, service: Service) -> Self {
-        if !self.locations().contains(&service.location()) {
+        if !self.sources.iter().any(|one| one.service.covers(&service)) {
             let inbox = self.sources.first().map(|own| own.service.clone());
             let source = Source::new(service, inbox, self.readers.clone());
             self.sources.push(Arc::new(source));

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
-use book_listings::postgres;
+use book_listings::postgres_database;
 use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
@@ -31,9 +31,9 @@ async fn pay(shop: &Outbox<Postgres>, order: u32) -> Result<()> {
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn a_moved_consumer_repeats_no_mail() -> TestResult {
-    let pool = async |schema| with_tables(postgres(schema, "SELECT 1").await).await;
-    let shop = Outbox::new("shop", pool("move_shop").await?);
-    let mailer = Outbox::new("mailer", pool("move_mailer").await?);
+    let pool = async || with_tables(postgres_database().await).await;
+    let shop = Outbox::new("shop", pool().await?);
+    let mailer = Outbox::new("mailer", pool().await?);
     shop.migrate().await?;
     let sent = Arc::new(AtomicU32::new(0));
     let app = |outbox: &Outbox<Postgres>| {

@@ -6,6 +6,7 @@ mod refusals;
 use std::sync::atomic::Ordering;
 
 use outbox_runtime::Tenants;
+use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
@@ -282,6 +283,18 @@ async fn warnings<DB: TestDatabase>(shop: Fixture<DB>) {
     both.run_old("move.receipt").await;
     both.run_moved("move.receipt").await;
     assert_eq!(warnings(), 2);
+}
+
+/// Only a `search_path` could separate their tables.
+#[tokio::test]
+async fn reading_another_service_at_the_same_location_warns() {
+    let (log, _guard) = Log::record();
+    let warnings = || log.text().matches("`search_path`").count();
+    let shop = outbox_tests::sqlite().await;
+    let broker = DatabaseBroker::new(&shop.outbox).reading(&shop.outbox);
+    assert_eq!(warnings(), 0);
+    let _broker = broker.reading(&Outbox::new("mailer", shop.outbox.pool().clone()));
+    assert_eq!(warnings(), 1);
 }
 
 #[tokio::test]

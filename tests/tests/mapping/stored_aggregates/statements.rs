@@ -42,7 +42,8 @@ async fn a_page_is_one_statement_on_mysql_and_reads_only_its_rows() {
         sqlx::Row::get::<String, _>(&row, 1).parse::<i64>().unwrap()
     };
     let mut costs = Vec::new();
-    for change in ["DO 0", "TRUNCATE checked_seat"] {
+    // After a `TRUNCATE`, MySQL would prepare a statement again, and count it twice.
+    for change in ["DO 0", "DELETE FROM checked_seat"] {
         fixture.run_sql(change).await;
         let before = (
             status("Com_stmt_execute").await,

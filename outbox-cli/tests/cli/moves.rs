@@ -47,6 +47,10 @@ async fn the_keys_reach_another_database<DB: TestDatabase>(shop: Fixture<DB>) {
     let done = run(&format!("letters --to mailer --json {CONFIRMED}")).await;
     assert_fields(&done.json(), "consumer dry_run from keys to waiting");
     assert_eq!(mailer.number(KEYS).await, 1);
+    let next = "outbox consumers forget letters --service shop --dry-run";
+    let again = run(&format!("letters --to mailer {CONFIRMED}")).await;
+    again.check(0, &[next]);
+    assert_eq!(mailer.number(KEYS).await, 1);
     outbox(urls, "audit -s mailer")
         .await
         .check(0, &["move_consumer", "letters"]);

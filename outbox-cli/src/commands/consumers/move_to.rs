@@ -1,6 +1,6 @@
 use anyhow::{Context, Result};
 use indicatif::HumanCount;
-use outbox_runtime::inspect::text::option;
+use outbox_runtime::inspect::text::{command, option};
 use outbox_runtime::operations::MoveReport;
 use serde::Serialize;
 
@@ -63,10 +63,12 @@ impl Report for Moved<'_> {
             "{waiting} message(s) wait for it in {from}. They are not copied, because {to} reads their events."
         ));
         if !self.report.dry_run {
-            let service = option("--service", from);
+            let options = format!("{} --dry-run", option("--service", from));
             text.line(format!(
-                "Next: start the consumer in {to}. When it has caught up, end it with `outbox consumers forget {service}`."
+                "Next: start the consumer in {to}. When it has caught up, end it in {from}:"
             ));
+            let forget = command("consumers forget", &[consumer], &options);
+            text.line(format!("  {forget}"));
         }
     }
 }

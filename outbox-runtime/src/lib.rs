@@ -108,6 +108,8 @@ pub use domain::{
 };
 pub use error::{options_error::OptionsError, problem::Problem};
 pub use handler::{Answer, Call, CallError, Classify, FailureKind, HandlerError, Lookup, State};
+#[doc(inline)]
+pub use inbox::jobs;
 #[cfg(feature = "sequences")]
 pub use operator::sequences;
 pub use operator::{

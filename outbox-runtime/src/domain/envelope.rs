@@ -116,6 +116,23 @@ pub struct Metadata {
 }
 
 impl Metadata {
+    /// Has nothing but its id.
+    pub(crate) const fn bare(message_id: MessageId) -> Self {
+        Self {
+            message_id,
+            event_type: String::new(),
+            schema_version: 1,
+            aggregate: None,
+            correlation_id: String::new(),
+            causation_id: None,
+            producer: String::new(),
+            occurred_at: OffsetDateTime::UNIX_EPOCH,
+            traceparent: None,
+            tracestate: None,
+            headers: BTreeMap::new(),
+        }
+    }
+
     /// The ordering key: the aggregate's type and id. Messages with the same key stay in order. Without an
     /// aggregate, it is an empty type and the message's id.
     pub fn ordering_key(&self) -> (String, String) {

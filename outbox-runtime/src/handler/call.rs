@@ -15,6 +15,7 @@ type BoxError = Box<dyn StdError + Send + Sync>;
 pub struct Call {
     pub(crate) key: String,
     pub(crate) metadata: Metadata,
+    pub(crate) attempt: u32,
 }
 
 impl Call {
@@ -24,6 +25,12 @@ impl Call {
     /// or after an operator has confirmed that the call did not happen.
     pub fn key(&self) -> &str {
         &self.key
+    }
+
+    /// The number of this attempt, from 1, as `max_attempts` counts it. A restart after a deployment or a kill has the same
+    /// number, and a requeue begins at 1 again.
+    pub fn attempt(&self) -> u32 {
+        self.attempt
     }
 
     /// The metadata of the event.

@@ -10,6 +10,7 @@
 //!
 //! | folder | job |
 //! |---|---|
+//! | `jobs/` | shows the state of a job, and cancels it; it needs no engine |
 //! | `waiting/` | lets a request wait for a consumer; it needs no engine |
 //! | `delays.rs` | stores how long messages wait, for operators |
 //! | `sagas/` | parks a message for each timeout of a saga that is due |
@@ -52,6 +53,8 @@ mod failure;
 mod fixtures;
 mod handlers;
 mod incidents;
+#[doc(hidden)]
+pub mod jobs;
 mod keys;
 mod limits;
 mod load;

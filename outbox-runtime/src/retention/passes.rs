@@ -101,7 +101,14 @@ impl CleanerPart {
     async fn first_steps(&self) -> Result<Vec<RemovalRequest>, Error> {
         let (retention, mut steps) = (self.current().await?, Vec::new());
         for (table, keep) in retention.tables() {
+            let has_cancellations = table == RetentionTable::Inbox
+                && store_read!(
+                    self.service,
+                    "looking for cancelled jobs",
+                    has_cancellations()
+                )?;
             let step = |keep: Keep, spared| RemovalRequest {
+                has_cancellations,
                 table,
                 age: keep.age,
                 floor: i64::from(keep.floor),
@@ -187,6 +194,13 @@ impl CleanerPart {
             if table == RetentionTable::Outbox && removed.outbox > 0 {
                 // The role may lack the privilege. Then the next stored position has the id.
                 let _ = self.service.store_lowest_id().await;
+            }
+            if request.has_cancellations && removed.inbox > 0 {
+                let _ = store_write!(
+                    self.service,
+                    "removing cancellations",
+                    remove_cancellations()
+                );
             }
             if table == RetentionTable::Discarded && removed.discarded > 0 {
                 // The role may lack the privilege. Nothing reads these rows.

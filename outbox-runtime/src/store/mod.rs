@@ -68,6 +68,7 @@ pub use error::{ConflictMark, Error, ErrorClass, OnceError};
 pub use inbox::consumer_names::ConsumerNames;
 pub use inbox::consumers::{ConsumerList, HandlerKey, RegisteredHandler};
 pub(crate) use inbox::consumers::{MAX_UNSEEN, MIN_UPTIME, SEEN_INTERVAL};
+pub(crate) use inbox::jobs::{HandlerRow, JobKey, JobRow};
 pub(crate) use inbox::moves::MovedPart;
 pub(crate) use inbox::outcomes::AwaitedMessage;
 pub use inbox::outcomes::WaitOutcome;
@@ -148,8 +149,8 @@ pub(crate) use upkeep::migration::RECURRING_MIGRATION;
 pub(crate) use upkeep::migration::SEQUENCES_MIGRATION;
 pub use upkeep::migration::{Applied, Migration, MigrationStore};
 pub(crate) use upkeep::migration::{
-    DELAYS_MIGRATION, JOBS_MIGRATION, RATES_MIGRATION, REQUESTS_MIGRATION, SUBSCRIPTIONS_MIGRATION,
-    missing_migrations,
+    CANCELLATIONS_MIGRATION, DELAYS_MIGRATION, JOBS_MIGRATION, RATES_MIGRATION, REQUESTS_MIGRATION,
+    SUBSCRIPTIONS_MIGRATION, missing_migrations,
 };
 pub use upkeep::retention::{RemovalRequest, RemovalResult, RetentionStore, RetentionTable};
 pub(crate) use upkeep::settings::{BrokerKind, RetentionRow};

@@ -47,6 +47,7 @@ pub use outbox::{Outbox, OutboxBuilder};
 pub use retry::is_version_conflict;
 pub(crate) use retry::{is_database_failure, is_serialization_failure, retry};
 pub(crate) use saga_effects::SagaEffects;
+pub(crate) use stage::Stage;
 pub(crate) use transaction::commit::{CommitProgress, WrittenChanges};
 pub use transaction::savepoint::Savepoint;
 pub use work::UnitOfWork;

@@ -55,6 +55,8 @@ pub(crate) struct Stage<DB: Backend> {
     forwarded: Option<usize>,
     /// Whether an event was staged or scheduled. It may be written or rolled back.
     had_events: bool,
+    /// Whether the last event was a scheduled one.
+    pub(super) is_last_scheduled: bool,
     pub(super) copies: Copies,
     /// The service, if this process has not announced its handlers.
     unannounced: Option<Service>,
@@ -86,6 +88,7 @@ impl<DB: Backend> Stage<DB> {
             early_events: 0,
             forwarded: None,
             had_events: false,
+            is_last_scheduled: false,
             copies: Copies::default(),
             unannounced: service.unannounced.is_on().then(|| service.clone()),
         }
@@ -338,6 +341,7 @@ impl<DB: Backend> Stage<DB> {
         if let Some((_, key, true)) = latest {
             self.cancellations.push((event_type, key.clone(), false));
         }
+        self.is_last_scheduled = true;
         self.batch.scheduled.push(ScheduledRow {
             event,
             due,
@@ -391,6 +395,7 @@ impl<DB: Backend> Stage<DB> {
     fn push(&mut self, event: EventRow) {
         self.copies.add(&event, &self.batch.shared);
         self.batch.events.push(event);
+        self.is_last_scheduled = false;
     }
 
     fn event_row(

@@ -59,7 +59,7 @@ use crate::telemetry::trace_context;
 pub struct UnitOfWork<'a, DB: Backend> {
     pub(super) outbox: Outbox<DB>,
     pub(super) access: Access<'a, DB>,
-    pub(super) stage: Stage<DB>,
+    pub(crate) stage: Stage<DB>,
     pub(super) context: MessageContext,
     /// `None` outside of a handler.
     pub(crate) handled: Option<HandledMessage>,

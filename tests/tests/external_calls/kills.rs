@@ -86,7 +86,9 @@ impl Bank {
     fn worker(&self, url: &str, crash: Option<(&str, &str)>) -> Child {
         let mut command = Command::new(env::current_exe().unwrap());
         let test = "kills::child_process";
-        command.args(["--ignored", "--nocapture", test]).envs(crash);
+        command
+            .args(["--ignored", "--nocapture", "--exact", test])
+            .envs(crash);
         self.spawn(command, url)
     }
 

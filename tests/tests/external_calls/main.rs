@@ -15,6 +15,7 @@ mod deployments;
 mod direct;
 #[cfg(feature = "all-tests")]
 mod holds;
+mod jobs;
 mod kills;
 #[cfg(feature = "all-tests")]
 mod limits;

@@ -30,8 +30,8 @@ const RELEASING: &str = "releasing the external calls that the shutdown has canc
 
 struct ShortClaim {
     row: CallRow,
-    /// When its request is cancelled.
-    ends: watch::Sender<Instant>,
+    /// When its request is cancelled; `None` once the database has said that it must stop.
+    ends: watch::Sender<Option<Instant>>,
     claimed_at: Instant,
     /// How long it is renewed at most, because a request that blocks its thread ignores its timeout.
     renewed_for: Duration,
@@ -54,7 +54,7 @@ pub(super) struct HeldClaim<'a> {
     row: &'a CallRow,
     /// Whether the next request may follow a cancelled one at once.
     pub(super) is_releasable: bool,
-    ends: Option<watch::Sender<Instant>>,
+    ends: Option<watch::Sender<Option<Instant>>>,
     _held: TaskTrackerToken,
 }
 
@@ -84,7 +84,7 @@ impl Claims {
     ) -> HeldClaim<'a> {
         let row = &claimed.row;
         let ends = (row.lease < call.lease()).then(|| {
-            let ends = watch::Sender::new(self.end_after(claimed.claimed_at));
+            let ends = watch::Sender::new(Some(self.end_after(claimed.claimed_at)));
             let short = ShortClaim {
                 row: row.clone(),
                 ends: ends.clone(),
@@ -111,7 +111,7 @@ impl Claims {
             let start = Instant::now();
             let due: (Vec<_>, Vec<_>) = (lock(&self.short).values())
                 .filter(|one| one.claimed_at.elapsed() < one.renewed_for)
-                .filter(|one| *one.ends.borrow() < start + fifth * 3)
+                .filter(|one| *one.ends.borrow() < Some(start + fifth * 3))
                 .map(|one| (one.row.clone(), one.ends.clone()))
                 .unzip();
             if due.0.is_empty() {
@@ -121,16 +121,13 @@ impl Claims {
                 Some(kept) => kept,
                 // A job can hold the only write lock. Without another instance, nobody can take its claim.
                 None if service.database.has_single_writer && self.is_alone().await => {
-                    vec![true; due.0.len()]
+                    vec![Some(true); due.0.len()]
                 }
                 None => continue,
             };
-            for (ends, is_kept) in due.1.iter().zip(kept) {
-                ends.send_replace(if is_kept {
-                    self.end_after(start)
-                } else {
-                    start
-                });
+            // A locked claim keeps its end.
+            for (ends, kept) in due.1.iter().zip(kept).filter(|one| one.1 != Some(false)) {
+                ends.send_replace(kept.map(|_| self.end_after(start)));
             }
         }
     }
@@ -165,13 +162,13 @@ impl Claims {
         renewed_at + self.duration / 5 * 4
     }
 
-    /// Lets claims end after `lease`. Returns for each whether this instance still had it, or `None` after an error.
+    /// Lets claims end after `lease`. Returns the results of `renew_call`, or `None` after an error.
     async fn store(
         &self,
         doing: &'static str,
         claims: &[CallRow],
         lease: Duration,
-    ) -> Option<Vec<bool>> {
+    ) -> Option<Vec<Option<bool>>> {
         let service = &self.context.service;
         let store = async {
             // The calls can hold all connections of the pool.
@@ -196,7 +193,11 @@ impl Claims {
             .ok()
     }
 
-    async fn store_apart(&self, claims: &[CallRow], lease: Duration) -> SqlResult<Vec<bool>> {
+    async fn store_apart(
+        &self,
+        claims: &[CallRow],
+        lease: Duration,
+    ) -> SqlResult<Vec<Option<bool>>> {
         let store = self.context.store();
         let mut apart = store.acquire_apart().await?;
         apart.begin(store.begin_statement(Begin::Own)).await?;
@@ -209,7 +210,7 @@ impl Claims {
         connection: &mut dyn Session,
         claims: &[CallRow],
         lease: Duration,
-    ) -> SqlResult<Vec<bool>> {
+    ) -> SqlResult<Vec<Option<bool>>> {
         let mut kept = Vec::with_capacity(claims.len());
         for claim in claims {
             kept.push(
@@ -241,14 +242,17 @@ impl Claims {
 }
 
 impl HeldClaim<'_> {
-    /// Waits until the request must be cancelled.
-    pub(super) async fn lost(&self) {
+    /// Waits until the request must be cancelled. Returns `false` if that is only because its claim could not be renewed.
+    pub(super) async fn lost(&self) -> bool {
         let Some(mut ends) = self.ends.as_ref().map(watch::Sender::subscribe) else {
             return pending().await;
         };
-        while *ends.borrow() > Instant::now() {
+        loop {
             let end = *ends.borrow_and_update();
-            let _ = timeout_at(end, ends.changed()).await;
+            match end {
+                Some(end) if end > Instant::now() => _ = timeout_at(end, ends.changed()).await,
+                _ => return end.is_none(),
+            }
         }
     }
 }

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use futures_util::FutureExt;
 use tokio::time::{Instant, timeout};
-use tracing::{Instrument, Level, debug, warn};
+use tracing::{Instrument, Level, debug, info, warn};
 
 use super::claims::HeldClaim;
 use crate::domain::Message;
@@ -76,7 +76,14 @@ impl PendingCall<'_> {
         let request = Box::pin(self.run_function(context, claimed).instrument(span.clone()));
         let result = tokio::select! {
             biased;
-            () = held.lost() => Err(FailedRequest::lost_claim()),
+            is_ended = held.lost() => {
+                if is_ended {
+                    // It is no failure of the provider, so it counts for no circuit breaker.
+                    info!(parent: &span, call = name, "an external call was stopped, because its job was cancelled or discarded, or its claim has ended");
+                    return Err(FailedRequest::lost_claim());
+                }
+                Err(FailedRequest::lost_claim())
+            }
             result = context.service.long_runs.observe(self.as_long_run(), request) => {
                 result.map_err(|error| FailedRequest::new(error, &message.payload))
             }
@@ -145,6 +152,7 @@ impl PendingCall<'_> {
         let call = Call {
             key: claimed.row.key.to_string(),
             metadata: message.metadata.clone(),
+            attempt: self.taken.attempts.saturating_add(1),
         };
         let request = fault::with_steps(message.metadata.message_id.as_uuid(), async {
             fault::step();

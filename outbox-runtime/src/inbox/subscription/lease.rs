@@ -18,6 +18,7 @@ use super::registration::Registration;
 use crate::coordination::lease::{Lease, fair_portion};
 use crate::error::error_text;
 use crate::inbox::context::Context;
+use crate::inbox::jobs::store_handlers;
 use crate::store::{Error, Role, Signal};
 
 /// The health key of the lease.
@@ -172,6 +173,11 @@ impl<'a> InstanceLease<'a> {
     async fn renew(&mut self, begin: &mpsc::Sender<OwnedPartition>) -> Result<(), Error> {
         if self.next_renewal > Instant::now() {
             return Ok(());
+        }
+        if !self.registration.is_reading() {
+            // While it had no lease, another instance may have deleted the rows.
+            let store = store_handlers(self.context, self.lease.owner());
+            self.lease.in_time(RENEWING, store).await?;
         }
         let mut used = self.registration.used().clone();
         let (list, marks) = (used.number, self.context.gates.marks());

@@ -9,6 +9,7 @@ mod tracked;
 use std::time::Duration;
 
 pub use self::tracked::TrackedEvents;
+pub(super) use self::tracked::awaited;
 use super::handlers::Handler;
 use crate::handler::HandlerRegistration;
 use crate::store::{Backend, Error, WaitOutcome};
@@ -23,21 +24,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// [`Error::InvalidArgument`] if the program links no handler of `consumer`, or if an event was already raised, saved
     /// or scheduled.
     pub fn track_events_for(&mut self, consumer: &str) -> Result<TrackedEvents, Error> {
-        let linked = HandlerRegistration::all()
-            .filter(|one| one.consumer == consumer && one.entry::<DB>().is_some());
-        let handlers = Vec::from_iter(linked.map(|registration| Handler {
-            name: registration.consumer,
-            registration,
-            takes_slices: registration.batch_entry::<DB>().is_some(),
-            tenants: self.outbox().inner.tenants,
-        }));
-        if handlers.is_empty() {
-            return Err(Error::InvalidArgument(format!(
-                "this program has no handler of the consumer {consumer:?} for {}; check the name, and link the crate \
-                 of its handlers, even if another process runs them",
-                DB::NAME
-            )));
-        }
+        let handlers = linked_handlers(self.outbox(), consumer)?;
         let events = self.copy_events().ok_or_else(|| {
             Error::InvalidArgument(format!(
                 "`track_events_for({consumer:?})` was called after an event; call it before `add`, `save` or `raise`"
@@ -89,4 +76,27 @@ impl<DB: Backend> Outbox<DB> {
             _ => WaitOutcome::Pending,
         }
     }
+}
+
+/// The handlers of a consumer in this program, which compute its keys. There is at least one.
+pub(super) fn linked_handlers<DB: Backend>(
+    outbox: &Outbox<DB>,
+    consumer: &str,
+) -> Result<Vec<Handler>, Error> {
+    let linked = HandlerRegistration::all()
+        .filter(|one| one.consumer == consumer && one.entry::<DB>().is_some());
+    let handlers = Vec::from_iter(linked.map(|registration| Handler {
+        name: registration.consumer,
+        registration,
+        takes_slices: registration.batch_entry::<DB>().is_some(),
+        tenants: outbox.inner.tenants,
+    }));
+    if handlers.is_empty() {
+        return Err(Error::InvalidArgument(format!(
+            "this program has no handler of the consumer {consumer:?} for {}; check the name, and link the crate \
+                 of its handlers, even if another process runs them",
+            DB::NAME
+        )));
+    }
+    Ok(handlers)
 }

@@ -285,7 +285,11 @@ impl RunState {
     ) -> Result<Vec<Outcome>, sqlx::Error> {
         let store = &*self.service.store;
         let connection = transaction.connection();
-        let locked = store.lock_parked(connection, numbers).await?;
+        let mut locked = store.lock_parked(connection, numbers).await?;
+        if self.action == OperatorAction::Discard && locked.len() < numbers.len() {
+            let others = Vec::from_iter(numbers.iter().copied().filter(|id| !locked.contains(id)));
+            locked.extend(store.lock_running_jobs(connection, &others).await?);
+        }
         let mut criteria = self.selection.filter.criteria.clone();
         let names = use_stored_name(&self.service, connection, &mut criteria).await?;
         let request = ParkedRequest {

@@ -1,5 +1,5 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-pub(in crate::store) const OBJECTS: [&str; 52] = [
+pub(in crate::store) const OBJECTS: [&str; 54] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
@@ -30,6 +30,8 @@ pub(in crate::store) const OBJECTS: [&str; 52] = [
     "inbox_rate_turn",
     "inbox_running",
     "inbox_failure",
+    "inbox_cancellation",
+    "inbox_handler",
     "inbox_saga",
     "inbox_sequence",
     "inbox_group",
@@ -56,7 +58,8 @@ pub(in crate::store) const OBJECTS: [&str; 52] = [
 ];
 
 /// The indexes. `CREATE INDEX` does not allow a schema before their names.
-const INDEXES: [&str; 38] = [
+const INDEXES: [&str; 39] = [
+    "inbox_cancellation_until",
     "outbox_message_business_key",
     "outbox_scheduled_due",
     "outbox_scheduled_business_key",

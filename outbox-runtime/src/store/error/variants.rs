@@ -12,10 +12,8 @@ use crate::store::mapping::MappingProblem;
 /// error can be logged.
 ///
 /// ```
-/// use outbox_runtime::Error;
-///
-/// fn is_missing(error: &Error) -> bool {
-///     matches!(error, Error::NotFound { .. })
+/// fn is_missing(error: &outbox_runtime::Error) -> bool {
+///     matches!(error, outbox_runtime::Error::NotFound { .. })
 /// }
 /// ```
 #[derive(thiserror::Error)]
@@ -303,6 +301,9 @@ pub enum Error {
     /// A method can't work with this value. The text has the cause and its remedy.
     #[error("{0}")]
     InvalidArgument(String),
+    /// `cancel_job` can't promise that it stops this job and no other. The text has the cause and its remedy.
+    #[error("can't cancel the job {0}")]
+    CancelRefused(String),
     /// The scheduled time is too far in the future.
     #[error("an event can be scheduled at most {years} years ahead; choose an earlier time")]
     TooFarAhead {

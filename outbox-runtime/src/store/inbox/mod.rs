@@ -3,6 +3,7 @@
 pub(super) mod consumer_names;
 pub(super) mod consumers;
 mod delays;
+pub(super) mod jobs;
 pub(super) mod moves;
 pub(super) mod outcomes;
 pub(super) mod pauses;

@@ -10,7 +10,7 @@ use crate::store::{Session, SqlResult, Store, Value};
 #[must_use = "the consumer's changes are only visible after `Handled`"]
 #[non_exhaustive]
 pub enum WaitOutcome {
-    /// The consumer has handled each event, or skips it as a duplicate, as late or as expired.
+    /// The consumer has handled each event, or skips it as a duplicate, as late, as expired or as a cancelled job.
     Handled,
     /// An event is a dead letter, waits behind one, was discarded, or has had its final failure. A dead letter can still be
     /// handled after a requeue.
@@ -21,13 +21,31 @@ pub enum WaitOutcome {
     NoEvents,
 }
 
-/// A message to look up in the inbox. Answers of requests store it, so its JSON must stay readable.
-#[derive(Clone, Serialize, Deserialize)]
+/// A message to look up in the inbox. Answers of requests and handles of jobs store it, so its JSON must stay readable.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct AwaitedMessage {
     /// Finds the inbox row even if the worker's release builds another key.
     pub(crate) id: Uuid,
     /// The idempotency key, if the row of another message makes this one a duplicate.
     pub(crate) key: Option<String>,
+}
+
+impl AwaitedMessage {
+    /// The argument of a statement, from pairs of a consumer's stored name and a message.
+    pub(super) fn rows<'a>(messages: &[(&'a str, &'a Self)]) -> Value<'a> {
+        let (mut consumers, mut ids, mut keys) = (Vec::new(), Vec::new(), Vec::new());
+        for &(consumer, message) in messages {
+            consumers.push(consumer);
+            ids.push(message.id);
+            // A deserialized key with NUL would fail the statement for all messages.
+            keys.push(message.key.as_deref().filter(|key| !key.contains('\0')));
+        }
+        Value::Rows(vec![
+            ("consumer", Value::texts(consumers)),
+            ("id", Value::Uuids(ids)),
+            ("key", Value::texts(keys)),
+        ])
+    }
 }
 
 impl Store {
@@ -37,18 +55,8 @@ impl Store {
         connection: &mut dyn Session,
         messages: &[(&str, &AwaitedMessage)],
     ) -> SqlResult<Vec<WaitOutcome>> {
-        let (mut consumers, mut ids, mut keys) = (Vec::new(), Vec::new(), Vec::new());
-        for &(consumer, message) in messages {
-            consumers.push(consumer);
-            ids.push(message.id);
-            // A deserialized key with NUL would fail the statement for all messages.
-            keys.push(message.key.as_deref().filter(|key| !key.contains('\0')));
-        }
-        let query = self.sql.inbox_outcomes.query().bind(Value::Rows(vec![
-            ("consumer", Value::texts(consumers)),
-            ("id", Value::Uuids(ids)),
-            ("key", Value::texts(keys)),
-        ]));
+        let query = self.sql.inbox_outcomes.query();
+        let query = query.bind(AwaitedMessage::rows(messages));
         let rows: Vec<(bool, bool)> = query.all(connection).await?;
         let rows = rows
             .into_iter()

@@ -10,8 +10,8 @@ impl RetentionStore for MySql {
         request: &RemovalRequest,
     ) -> SqlResult<RemovalResult> {
         let last_id = store.last_removable(connection, request.table).await?;
-        let query = store
-            .removal(request.table)
+        let removal = store.removal(request);
+        let query = removal
             .query()
             .bind(request.age)
             .bind(request.after)

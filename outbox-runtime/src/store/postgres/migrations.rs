@@ -45,6 +45,11 @@ impl MigrationStore for Postgres {
         (21, "rates", include_str!("migrations/0021_rates.sql")),
         (22, "jobs", include_str!("migrations/0022_jobs.sql")),
         (23, "backlogs", include_str!("migrations/0023_backlogs.sql")),
+        (
+            24,
+            "cancellations",
+            include_str!("migrations/0024_cancellations.sql"),
+        ),
     ];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade.sql");

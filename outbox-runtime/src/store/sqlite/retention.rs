@@ -35,8 +35,8 @@ impl RetentionStore for Sqlite {
         let (up_to, seen, before): (Option<i64>, Option<i64>, Option<i64>) =
             see.one(connection).await?;
         let up_to = up_to.unwrap_or(request.after);
-        let delete = store
-            .removal(request.table)
+        let removal = store.removal(request);
+        let delete = removal
             .query()
             .bind(before)
             .bind(request.after)

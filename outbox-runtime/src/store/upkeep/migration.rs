@@ -45,6 +45,9 @@ pub(crate) const JOBS_MIGRATION: i64 = 22;
 /// below the newest applied migration, and later ones must not depend on it.
 const BACKLOGS_MIGRATION: i64 = 23;
 
+/// The migration that only the states and cancellations of jobs need.
+pub(crate) const CANCELLATIONS_MIGRATION: i64 = 24;
+
 /// The pause between two attempts to get the lock for migration 23.
 const LOCK_PAUSE: Duration = Duration::from_millis(50);
 

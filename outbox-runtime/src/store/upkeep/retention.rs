@@ -58,6 +58,8 @@ pub struct RemovalRequest {
     pub archive: bool,
     /// The stored names of the consumers whose inbox keys stay.
     pub spared: Vec<String>,
+    /// Whether the table of cancelled jobs exists, whose keys stay.
+    pub has_cancellations: bool,
 }
 
 /// The result of one step of retention.
@@ -134,8 +136,8 @@ impl Store {
     }
 
     /// The statement that deletes finished rows of a table. Its arguments depend on the database.
-    pub(in crate::store) const fn removal(&self, table: RetentionTable) -> &Statement {
-        match table {
+    pub(in crate::store) fn removal(&self, request: &RemovalRequest) -> Statement {
+        let statement = match request.table {
             RetentionTable::Outbox => &self.sql.retention_outbox,
             RetentionTable::Journal => &self.sql.retention_journal,
             RetentionTable::Inbox => &self.sql.retention_inbox,
@@ -144,6 +146,10 @@ impl Store {
             RetentionTable::Requests => &self.sql.retention_requests,
             RetentionTable::Discarded => &self.sql.retention_discarded,
             RetentionTable::Notes => &self.sql.retention_notes,
-        }
+        };
+        statement.around(match request.has_cancellations {
+            true => &self.sql.cancel_kept,
+            false => &self.sql.cancel_none,
+        })
     }
 }

@@ -177,16 +177,17 @@ impl Store {
         query.run(connection).await
     }
 
-    /// Lets a claim and the wait of its messages end after `lease`. Returns `false` if the claim is lost.
+    /// Lets a claim and the wait of its messages end after `lease`. Returns `None` if the request must stop, and
+    /// `false` if another transaction has locked the call.
     pub(crate) async fn renew_call(
         &self,
         connection: &mut dyn Session,
         call: &CallRow,
         lease: Duration,
-    ) -> SqlResult<bool> {
+    ) -> SqlResult<Option<bool>> {
         let query = self.sql.call_renew.query().bind(call.id);
         let query = query.bind(call.attempts).bind(call.key);
-        query.bind(delay_millis(lease)).has_rows(connection).await
+        query.bind(delay_millis(lease)).optional(connection).await
     }
 
     /// Deletes a locked call, unless a parked message needs it.

@@ -1,12 +1,11 @@
-//! Copies of the events of a unit of work, for a request that waits for a consumer.
+//! Copies of the events of a unit of work, for a request that waits for a consumer, and for the handle of a job.
 
 use std::sync::{Arc, Mutex};
-
-use time::OffsetDateTime;
 
 use crate::domain::{AggregateRef, Message, Metadata};
 use crate::lock::lock;
 use crate::store::{Backend, EventRow, SharedColumns};
+use crate::unit_of_work::stage::Stage;
 use crate::unit_of_work::work::UnitOfWork;
 
 /// The messages lack their time and their trace, which no idempotency key can contain.
@@ -41,13 +40,24 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     }
 }
 
+impl<DB: Backend> Stage<DB> {
+    /// Copies of the events that are not written yet, the last one first. After a scheduled event, it is only that one,
+    /// because scheduled events are written earlier than the others.
+    pub(crate) fn last_events(&self) -> impl Iterator<Item = Message> {
+        let (batch, is_scheduled) = (&self.batch, self.is_last_scheduled);
+        let scheduled = batch.scheduled.last().filter(|_| is_scheduled);
+        let others = batch.events.iter().rev().filter(move |_| !is_scheduled);
+        let all = scheduled.map(|row| &row.event).into_iter().chain(others);
+        all.map(|event| into_message(event.clone(), batch.shared.clone()))
+    }
+}
+
 fn into_message(event: EventRow, mut shared: SharedColumns) -> Message {
     if let Some((name, value)) = event.own_header {
         shared.headers.insert(name.to_owned(), value);
     }
     Message {
         metadata: Metadata {
-            message_id: event.message_id,
             event_type: event.event_type.into_owned(),
             schema_version: event.schema_version,
             aggregate: event
@@ -60,10 +70,8 @@ fn into_message(event: EventRow, mut shared: SharedColumns) -> Message {
             correlation_id: event.correlation_id.unwrap_or(shared.correlation_id),
             causation_id: shared.causation_id,
             producer: shared.producer,
-            occurred_at: OffsetDateTime::UNIX_EPOCH,
-            traceparent: None,
-            tracestate: None,
             headers: shared.headers,
+            ..Metadata::bare(event.message_id)
         },
         payload: event.payload,
     }

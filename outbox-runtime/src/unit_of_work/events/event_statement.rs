@@ -69,9 +69,9 @@ impl fmt::Debug for EventStatement {
 /// Collects the events of an [`EventStatement`]. [`build`](Self::build) returns the first error.
 #[must_use = "call `build`, and run the statement"]
 pub struct EventStatementBuilder<'a, DB: Backend> {
-    outbox: &'a Outbox<DB>,
+    pub(crate) outbox: &'a Outbox<DB>,
     context: MessageContext,
-    stage: Result<Stage<DB>, Error>,
+    pub(crate) stage: Result<Stage<DB>, Error>,
 }
 
 impl<DB: Backend> Outbox<DB> {

@@ -1,10 +1,11 @@
 -- $1 ids, $2 run, $3 operator, $4 reason. Returns the number of discarded messages. If one was the first of its lane,
--- the next one is due.
+-- the next one is due when its running call has stopped, which is at the end of the claim at the latest.
 WITH given AS MATERIALIZED (
     SELECT
         parked.id,
         parked.consumer,
         parked.lane,
+        (SELECT lease_until FROM inbox_call WHERE id = parked.call_id AND state = 'running') AS lease_until,
         NOT EXISTS (
             SELECT FROM outbox_parked_message AS ahead
             WHERE ahead.consumer = parked.consumer AND ahead.lane = parked.lane AND ahead.id < parked.id
@@ -22,7 +23,7 @@ discarded AS (
 next AS (
     UPDATE outbox_parked_lane AS lane
     SET waits_for = 'retry',
-        next_attempt_at = clock_timestamp(),
+        next_attempt_at = greatest(clock_timestamp(), given.lease_until),
         attempts = 0,
         failing_since = NULL,
         failed_release = NULL

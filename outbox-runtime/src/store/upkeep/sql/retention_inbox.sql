@@ -3,7 +3,7 @@
 -- number of rows to delete, $5 whether to archive them. Returns $2 for the next step, and twice the number of deleted
 -- rows. Without $2, each step would pass all index entries that were deleted since the last vacuum. The bounds are
 -- subqueries, because the planner would do the same to estimate them. With a known limit, it could read and sort
--- the whole range. The keys of the consumers $7 stay.
+-- the whole range. The keys of the consumers $7 stay, and those of the cancelled jobs of `cancel_kept.sql`.
 WITH old AS MATERIALIZED (
     SELECT message.ctid AS place, message.tableoid AS source, message.processed_at
     FROM inbox_message AS message
@@ -37,6 +37,11 @@ WITH old AS MATERIALIZED (
             WHERE parked.message_id = message.message_id
                 AND parked.consumer IN (message.consumer, '', '@relay')
                 AND parked.lane IS NOT NULL
+        )
+        AND NOT EXISTS (
+            SELECT 1 FROM (
+{rows}
+            ) AS kept WHERE kept.message_id = message.message_id AND kept.consumer = message.consumer
         )
     ORDER BY message.processed_at
     LIMIT (SELECT $4::bigint)
@@ -89,6 +94,11 @@ WHERE ?5 AND (consumer, idempotency_key) IN (
                 AND parked.consumer IN (message.consumer, '', '@relay')
                 AND parked.lane IS NOT NULL
         )
+        AND NOT EXISTS (
+            SELECT 1 FROM (
+{rows}
+            ) AS kept WHERE kept.message_id = message.message_id AND kept.consumer = message.consumer
+        )
     ORDER BY message.processed_at, message.consumer, message.idempotency_key
     LIMIT ?4
 );
@@ -116,6 +126,11 @@ SELECT 1, max(processed_at) FROM (
                 AND parked.consumer IN (message.consumer, '', '@relay')
                 AND parked.lane IS NOT NULL
         )
+        AND NOT EXISTS (
+            SELECT 1 FROM (
+{rows}
+            ) AS kept WHERE kept.message_id = message.message_id AND kept.consumer = message.consumer
+        )
     ORDER BY message.processed_at, message.consumer, message.idempotency_key
     LIMIT ?4
 )
@@ -141,6 +156,11 @@ WHERE (consumer, idempotency_key) IN (
                 AND parked.consumer IN (message.consumer, '', '@relay')
                 AND parked.lane IS NOT NULL
         )
+        AND NOT EXISTS (
+            SELECT 1 FROM (
+{rows}
+            ) AS kept WHERE kept.message_id = message.message_id AND kept.consumer = message.consumer
+        )
     ORDER BY message.processed_at, message.consumer, message.idempotency_key
     LIMIT ?4
 );
@@ -164,6 +184,11 @@ WHERE own.processed_at < utc_timestamp(6) - INTERVAL ?1 * 1000 MICROSECOND
         SELECT 1 FROM outbox_parked_message AS other
         WHERE other.message_id = own.message_id AND other.consumer IN (own.consumer, '', '@relay')
             AND other.lane IS NOT NULL
+    )
+    AND NOT EXISTS (
+        SELECT 1 FROM (
+{rows}
+        ) AS kept WHERE kept.message_id = own.message_id AND kept.consumer = own.consumer
     )
 ORDER BY own.processed_at LIMIT ?4;
 SELECT own.consumer, own.idempotency_key FROM rows_of(?found) AS found

@@ -1,0 +1,228 @@
+//! Cancels a job by writing the rows that a worker would write for it. So workers need no check of their own.
+//!
+//! | row | why |
+//! |---|---|
+//! | its key in the inbox | The message is a duplicate whenever it arrives. A running handler holds this key, so only one of the two commits. |
+//! | its call, as settled | A claim only reads the key, and could miss an uncommitted one. But it must lock the call. A running request stops at its next renewal. |
+//! | its cancellation | It tells the key from that of a handled message, and keeps retention from removing it. |
+//!
+//! That is only right if the key belongs to this message alone, and if each worker builds the same one. `docs/decisions/jobs.md`
+//! has the alternatives.
+
+use std::time::Duration;
+
+use serde::Serialize;
+use tracing::Level;
+use uuid::Uuid;
+
+use super::status::{StoredJob, read_jobs};
+use super::{JobHandle, JobState};
+use crate::domain::{Message, MessageId, Metadata};
+use crate::error::error_text;
+use crate::handler::{CallRegistration, HandlerRegistration};
+use crate::inbox::context::Context;
+use crate::service::store_write;
+use crate::store::{
+    Backend, CallState, Cause, Error, HandlerRow, JobKey, Session, SqlResult, Store, classify,
+};
+use crate::unit_of_work::UnitOfWork;
+
+const CANCELLING: &str = "cancelling a job";
+/// How long retention keeps the key after the job was due. Nothing shows whether its event still waits at a broker.
+const KEEP_FOR: Duration = Duration::from_secs(366 * 24 * 3_600);
+
+/// The result of [`UnitOfWork::cancel_job`]. serde uses its name in snake case, such as `too_late`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[must_use = "the job can have its effect unless it is `Cancelled`"]
+#[non_exhaustive]
+pub enum CancelOutcome {
+    /// The job has had no effect, and will have none.
+    Cancelled,
+    /// Its call with `on_unknown = repeat` has begun, and may have had effects. A running request is dropped within 30 s.
+    /// The call is not tried again, and its handler does not run.
+    Stopping,
+    /// Nothing was changed: its handler runs, it has ended, its call is answered, or a call without `repeat` may have
+    /// happened.
+    TooLate,
+}
+
+/// Jobs.
+impl<DB: Backend> UnitOfWork<'_, DB> {
+    /// Cancels a job for its consumer. Other consumers still get the event. The [module](crate::jobs) has an example.
+    ///
+    /// The cancellation takes effect when this unit of work is committed, so commit soon: until then, a worker that reaches the
+    /// job waits. It does not wait for a running handler, except on SQLite. Cancelling again gives the same answer.
+    ///
+    /// # Errors
+    /// [`Error::CancelRefused`], after which the unit of work can continue:
+    ///
+    /// - The handler's key is not `"{message_id}"`, it has a `sequence`, or another consumer needs its call.
+    /// - This program does not link the handler, or a running instance has another key or call, or an older runtime.
+    /// - The job's state is [`Unknown`](JobState::Unknown).
+    ///
+    /// Also [`Error::NotMigrated`] without migration 24, and the errors of [`savepoint`](Self::savepoint).
+    ///
+    /// # Cancel safety
+    /// See [`UnitOfWork`]. On MySQL, a cancelled call can leave the connection's `innodb_lock_wait_timeout` at 1 s.
+    pub async fn cancel_job(&mut self, job: &JobHandle) -> Result<CancelOutcome, Error> {
+        let (service, failed) = (self.outbox().inner.clone(), || Error::database(CANCELLING));
+        let (store, call): (&Store, _) = (&service.store, check_handlers(job)?);
+        let connection = self.connection().await?;
+        let stored = match read_jobs(store, connection, &[job]).await?.pop() {
+            Some(stored) if stored.state != JobState::Unknown => stored,
+            _ => return Err(refused(job, UNKNOWN)),
+        };
+        if stored.row.has_begun.is_some() || stored.row.is_finished {
+            return Ok(outcome(stored.row.has_begun));
+        }
+        let key = JobKey {
+            consumer: &stored.consumer,
+            event_type: &job.event,
+            id: job.message.id,
+        };
+        let other = store.differing_instance(connection, key, call.map_or("", |call| call.name));
+        if let Some(process) = other.await.map_err(failed())? {
+            return Err(refused(job, &format!("the instance {process:?} {DIFFERS}")));
+        }
+        let limited = store.limit_lock_waits(connection, true).await;
+        limited.map_err(failed())?;
+        let savepoint = self.savepoint().await?;
+        let written = write(store, self.connection().await?, key, call, &stored).await;
+        let ended = match written {
+            Ok(Some(_)) => self.release(savepoint).await,
+            _ => self.rollback_to(savepoint).await,
+        };
+        // After a deadlock, MySQL has no savepoint, and the deadlock is the error to report.
+        let has_begun = written.map_err(failed());
+        if ended.is_ok() {
+            let restored = store.limit_lock_waits(self.connection().await?, false);
+            restored.await.map_err(failed())?;
+        }
+        has_begun.and_then(|has_begun| ended.map(|()| outcome(has_begun)))
+    }
+}
+
+const UNKNOWN: &str = "its state is unknown, because retention has removed it, or its event was replaced or never committed";
+const DIFFERS: &str = "might still run it, because it has an older runtime, has started before migration 24, or has \
+                       another key or call; try again when the deployment has replaced it";
+
+/// Writes the rows, and returns whether the job has begun. `None` means that it is too late, and the caller rolls back.
+async fn write(
+    store: &Store,
+    connection: &mut dyn Session,
+    key: JobKey<'_>,
+    call: Option<&CallRegistration>,
+    stored: &StoredJob,
+) -> SqlResult<Option<bool>> {
+    let earlier = store.begin_cancellation(connection, key, stored.due_in + KEEP_FOR);
+    if let Some(has_begun) = earlier.await? {
+        return Ok(Some(has_begun));
+    }
+    let (mut call_id, mut wakes, mut has_begun) = (stored.row.call_id, stored.row.parked_id, false);
+    if let (None, Some(call)) = (call_id, call) {
+        call_id = Some(store.add_cancelled_call(connection, key, call.name).await?);
+    }
+    if let Some(id) = call_id {
+        let mut row = match store.lock_call(connection, id).await {
+            // Its final failure or a discard has just deleted it.
+            Err(sqlx::Error::RowNotFound) => return Ok(None),
+            row => row?,
+        };
+        let is_job = call.is_some_and(|call| call.is_job() && call.name == row.name);
+        has_begun = match row.state {
+            CallState::NotSent => false,
+            CallState::Running | CallState::Unknown if is_job => true,
+            _ => return Ok(None),
+        };
+        // The next event of its aggregate waits until the claim has ended, and with it the request.
+        wakes = wakes.filter(|_| row.state != CallState::Running);
+        (row.state, row.lease) = (CallState::Settled, Duration::ZERO);
+        store.update_call(connection, &row, Some("null")).await?;
+    }
+    let finished = store.finish_cancellation(connection, key, has_begun, wakes);
+    match finished.await {
+        // A running handler holds the key, and the lane if it is a retry.
+        Err(error) if call_id.is_none() && classify(&error).cause == Cause::LockTimeout => Ok(None),
+        finished => Ok(finished?.then_some(has_begun)),
+    }
+}
+
+const fn outcome(has_begun: Option<bool>) -> CancelOutcome {
+    match has_begun {
+        Some(false) => CancelOutcome::Cancelled,
+        Some(true) => CancelOutcome::Stopping,
+        None => CancelOutcome::TooLate,
+    }
+}
+
+/// Checks the job's handlers in this program, and returns their call.
+fn check_handlers(job: &JobHandle) -> Result<Option<&'static CallRegistration>, Error> {
+    let is_own = |one: &&HandlerRegistration| {
+        one.consumer == job.consumer || one.renamed_from.contains(&&*job.consumer)
+    };
+    let of_event = HandlerRegistration::all().filter(|one| one.event_type == job.event);
+    let (own, others): (Vec<_>, Vec<_>) = of_event.partition(is_own);
+    let name = |one: &&HandlerRegistration| one.after.map(|call| call.name);
+    let reason = match own.first() {
+        None => "this program has no handler for it; link the crate of its handler",
+        Some(_) if !own.iter().all(|one| can_cancel(one)) => {
+            "that could also stop later jobs; give its handler the key \"{message_id}\", and no `sequence`"
+        }
+        Some(first) if own.iter().any(|one| name(one) != name(first)) => {
+            "its handlers for different versions of the event have different calls; give them the same one"
+        }
+        Some(first)
+            if first.after.is_some() && others.iter().any(|one| name(one) == name(first)) =>
+        {
+            "another consumer needs its external call; give each consumer its own call"
+        }
+        Some(first) => return Ok(first.after),
+    };
+    Err(refused(job, reason))
+}
+
+fn refused(job: &JobHandle, reason: &str) -> Error {
+    let (consumer, id) = (&job.consumer, job.message.id);
+    Error::CancelRefused(format!("{id} of the consumer {consumer:?}: {reason}"))
+}
+
+/// Whether a handler's key is just the message id, and skipping a message leaves no gap in a stream.
+fn can_cancel(handler: &HandlerRegistration) -> bool {
+    #[cfg(feature = "sequences")]
+    if handler.sequence().is_some() {
+        return false;
+    }
+    // A registration has the text of its key only if that lacks the message id.
+    let id = MessageId::from_uuid(Uuid::max());
+    let probe = Message {
+        metadata: Metadata::bare(id),
+        payload: String::new(),
+    };
+    let key = || (handler.key)(&probe).ok();
+    handler.template.is_none() && handler.saga_key().is_none() && key() == Some(id.to_string())
+}
+
+/// Stores which jobs this instance allows to cancel or to stop. Without that, those actions are refused beside it.
+pub(in crate::inbox) async fn store_handlers(
+    context: &Context,
+    instance: Uuid,
+) -> Result<(), Error> {
+    const STORING: &str = "storing which jobs can be cancelled";
+    let rows = Vec::from_iter(context.handlers.registrations().map(|one| HandlerRow {
+        consumer: one.consumer,
+        event_type: one.event_type,
+        call: one.after.map(|call| call.name),
+        may_repeat: one.follows_job(),
+        can_cancel: can_cancel(one),
+    }));
+    match store_write!(context.service, STORING, store_handlers(instance, &rows)) {
+        // Consumers must also run without a privilege on this table.
+        Err(error) if error.lacks_privilege() => {
+            let text = error_text::of_error(&error);
+            context.health.log(Level::WARN, STORING, text);
+            Ok(())
+        }
+        stored => stored,
+    }
+}

@@ -1,0 +1,93 @@
+use std::fmt;
+use std::str::FromStr;
+
+use serde::{Deserialize, Serialize};
+
+use crate::inbox::waiting::{awaited, linked_handlers};
+use crate::store::{AwaitedMessage, Backend, Error};
+use crate::unit_of_work::{EventStatementBuilder, Outbox, Stage, UnitOfWork};
+
+/// Identifies a job: one event for one consumer. The [module](crate::jobs) has an example.
+///
+/// Store it with `to_string` in a text column, or with serde, and read it with `parse`. Its text has about 180 characters,
+/// and stays readable in later releases. Don't send it to a client, and don't accept one: it can contain an idempotency
+/// key, and it allows cancelling the job.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct JobHandle {
+    pub(super) consumer: String,
+    pub(super) event: String,
+    #[serde(flatten)]
+    pub(super) message: AwaitedMessage,
+    /// The correlation id, because the outbox has no index on message ids.
+    pub(super) process: String,
+}
+
+/// Jobs.
+impl<DB: Backend> UnitOfWork<'_, DB> {
+    /// Returns the handle of the job that this unit of work has just enqueued for a consumer of this service.
+    ///
+    /// Call it directly after `raise`, `raise_at` or the like, or after the `save` of an aggregate. If that has raised several
+    /// events for the consumer, the job is the last one. For your own transaction, see [`Outbox::join`].
+    ///
+    /// # Errors
+    /// [`Error::InvalidArgument`] if the program links no handler of `consumer`, or no such event was just raised.
+    pub fn job_for(&self, consumer: &str) -> Result<JobHandle, Error> {
+        last_job(self.outbox(), Some(&self.stage), consumer)
+    }
+}
+
+/// Jobs.
+impl<DB: Backend> EventStatementBuilder<'_, DB> {
+    /// Returns the handle of the job that was just added for a consumer, like [`UnitOfWork::job_for`].
+    ///
+    /// # Errors
+    /// Those of [`UnitOfWork::job_for`]. If an event could not be added, [`build`](Self::build) returns the cause.
+    pub fn job_for(&self, consumer: &str) -> Result<JobHandle, Error> {
+        last_job(self.outbox, self.stage.as_ref().ok(), consumer)
+    }
+}
+
+fn last_job<DB: Backend>(
+    outbox: &Outbox<DB>,
+    stage: Option<&Stage<DB>>,
+    consumer: &str,
+) -> Result<JobHandle, Error> {
+    let handlers = linked_handlers(outbox, consumer)?;
+    let mut events = stage.into_iter().flat_map(Stage::last_events);
+    let job = events.find_map(|event| {
+        Some(JobHandle {
+            message: awaited(&handlers, &event)?,
+            consumer: consumer.to_owned(),
+            event: event.metadata.event_type,
+            process: event.metadata.correlation_id,
+        })
+    });
+    job.ok_or_else(|| {
+        Error::InvalidArgument(format!(
+            "`job_for({consumer:?})` has found no event for this consumer; call it directly after raising one"
+        ))
+    })
+}
+
+impl fmt::Display for JobHandle {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&serde_json::to_string(self).map_err(|_| fmt::Error)?)
+    }
+}
+
+impl FromStr for JobHandle {
+    type Err = Error;
+
+    fn from_str(text: &str) -> Result<Self, Error> {
+        const INVALID: &str =
+            "invalid job handle; store the whole result of `to_string` in a column of type `text`";
+        serde_json::from_str(text).map_err(|_| Error::InvalidArgument(INVALID.to_owned()))
+    }
+}
+
+/// Leaves out the key, which can be personal data.
+impl fmt::Debug for JobHandle {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "JobHandle({:?}, {})", self.consumer, self.message.id)
+    }
+}

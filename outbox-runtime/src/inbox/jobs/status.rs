@@ -1,0 +1,138 @@
+//! Derives the states of jobs from their inbox keys, parked messages, calls and events. `job_states.sql` has the rules.
+
+use std::fmt;
+use std::time::Duration;
+
+use serde::de::value::StrDeserializer;
+use serde::{Deserialize, Serialize};
+
+use super::JobHandle;
+use crate::handler::HandlerRegistration;
+use crate::inbox::handlers::resolve_names;
+use crate::store::{Backend, CANCELLATIONS_MIGRATION, Error, JobRow, Session, Store};
+use crate::unit_of_work::Outbox;
+
+const READING: &str = "reading the states of jobs";
+
+/// Where a job is. `Display` and serde use its name in lower case.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum JobState {
+    /// It is not due yet.
+    Scheduled,
+    /// It waits for a worker, or behind an earlier event. A handler also has this state for its first seconds.
+    Waiting,
+    /// Its external call or its handler runs.
+    Running,
+    /// An attempt has failed, and it waits for the next one.
+    Retrying,
+    /// Its handler has committed, or has skipped it as a duplicate, as outdated or as expired.
+    Done,
+    /// It has had its final failure, is a dead letter, or was discarded after a failure. An operator can requeue a dead letter.
+    Failed,
+    /// It was cancelled, or an operator has discarded it before any failure.
+    Cancelled,
+    /// Retention has removed what was known, which takes 30 days by default. A job also has this state if its scheduled
+    /// event was replaced or removed, or its transaction is not committed.
+    Unknown,
+}
+
+impl fmt::Display for JobState {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.serialize(f)
+    }
+}
+
+/// The result of [`Outbox::job_statuses`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct JobStatus {
+    /// Where the job is.
+    pub state: JobState,
+    /// The number of its failed attempts. It is 0 again once the job is done.
+    pub attempts: u32,
+    /// The error of the last failed attempt, as operators see it: without passwords and the values of the payload.
+    pub last_error: Option<String>,
+}
+
+/// All that is stored about a job.
+pub(super) struct StoredJob {
+    /// The stored name.
+    pub(super) consumer: String,
+    pub(super) state: JobState,
+    /// Zero unless it is scheduled.
+    pub(super) due_in: Duration,
+    pub(super) row: JobRow,
+}
+
+/// Jobs.
+impl<DB: Backend> Outbox<DB> {
+    /// Returns the status of each job, in the same order. The [module](crate::jobs) has an example.
+    ///
+    /// It works in any process of the service, and needs at most four statements, for any number of jobs.
+    ///
+    /// # Errors
+    /// [`Error::NotMigrated`] without migration 24, or an error of the database.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it only reads.
+    pub async fn job_statuses<'a>(
+        &self,
+        jobs: impl IntoIterator<Item = &'a JobHandle>,
+    ) -> Result<Vec<JobStatus>, Error> {
+        let jobs = Vec::from_iter(jobs);
+        if jobs.is_empty() {
+            return Ok(Vec::new());
+        }
+        let mut connection = self.inner.connection().await?;
+        let read = read_jobs(&self.inner.store, &mut *connection, &jobs);
+        let jobs = self.inner.unless_lost(READING, read).await?;
+        let status = |job: StoredJob| JobStatus {
+            state: job.state,
+            attempts: u32::try_from(job.row.attempts).unwrap_or(u32::MAX),
+            last_error: job.row.last_error,
+        };
+        Ok(jobs.into_iter().map(status).collect())
+    }
+}
+
+pub(super) async fn read_jobs(
+    store: &Store,
+    connection: &mut dyn Session,
+    jobs: &[&JobHandle],
+) -> Result<Vec<StoredJob>, Error> {
+    let (failed, needed) = (|| Error::database(READING), CANCELLATIONS_MIGRATION);
+    let found = store.newest_migration(connection).await.map_err(failed())?;
+    if found < needed {
+        return Err(Error::NotMigrated { found, needed });
+    }
+    // The list lacks a consumer's new name until a worker has started with it.
+    let list = store.consumer_list(connection).await.map_err(failed())?;
+    let is_asked = |one: &&HandlerRegistration| jobs.iter().any(|job| job.consumer == one.consumer);
+    let names = resolve_names(HandlerRegistration::all().filter(is_asked), &list)?;
+    let keys = (jobs.iter()).map(|job| (names.stored(&job.consumer), &job.message));
+    let keys = Vec::from_iter(keys);
+    let rows = store.job_rows(connection, &keys).await.map_err(failed())?;
+    let unseen = jobs.iter().zip(&rows).filter(|one| one.1.state.is_none());
+    let unseen = (unseen.map(|(job, _)| (&*job.process, job.message.id))).unzip();
+    let events = store.waiting_events(connection, unseen).await;
+    let events = events.map_err(failed())?;
+    let jobs = keys.into_iter().zip(rows).map(|((name, message), row)| {
+        let event = events.get(&message.id);
+        let state = match (&row.state, event) {
+            (Some(state), _) => JobState::deserialize(StrDeserializer::new(state))
+                .unwrap_or_else(|_: serde::de::value::Error| JobState::Unknown),
+            (None, Some(Some(due_in))) if !due_in.is_zero() => JobState::Scheduled,
+            (None, Some(_)) => JobState::Waiting,
+            (None, None) => JobState::Unknown,
+        };
+        StoredJob {
+            consumer: name.to_owned(),
+            state,
+            due_in: event.copied().flatten().unwrap_or_default(),
+            row,
+        }
+    });
+    Ok(jobs.collect())
+}

@@ -1,0 +1,192 @@
+//! The statements for the states and cancellations of jobs. `inbox/jobs/` explains them.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use uuid::Uuid;
+
+use crate::store::driver::millis::from_millis;
+use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::{AwaitedMessage, Session, SqlResult, Store, Value};
+
+/// A row of `job_states.sql`.
+pub(crate) struct JobRow {
+    pub(crate) state: Option<String>,
+    pub(crate) attempts: i64,
+    pub(crate) last_error: Option<String>,
+    /// `None` unless the job was cancelled.
+    pub(crate) has_begun: Option<bool>,
+    pub(crate) is_finished: bool,
+    pub(crate) call_id: Option<i64>,
+    /// Its id as a parked message, if it is the first of its lane.
+    pub(crate) parked_id: Option<i64>,
+}
+
+/// A job whose key is its message id.
+#[derive(Clone, Copy)]
+pub(crate) struct JobKey<'a> {
+    /// The stored name.
+    pub(crate) consumer: &'a str,
+    pub(crate) event_type: &'a str,
+    pub(crate) id: Uuid,
+}
+
+/// A row of `inbox_handler`.
+pub(crate) struct HandlerRow {
+    pub(crate) consumer: &'static str,
+    pub(crate) event_type: &'static str,
+    pub(crate) call: Option<&'static str>,
+    pub(crate) may_repeat: bool,
+    pub(crate) can_cancel: bool,
+}
+
+impl Store {
+    /// Whether this role can see the tables of migration 24.
+    pub(crate) async fn has_cancellations(&self, connection: &mut dyn Session) -> SqlResult<bool> {
+        let table = Value::Table(&self.names, "inbox_cancellation");
+        let query = self.sql.migration_columns.query().bind(table);
+        query.has_rows(connection).await
+    }
+
+    pub(crate) async fn job_rows(
+        &self,
+        connection: &mut dyn Session,
+        jobs: &[(&str, &AwaitedMessage)],
+    ) -> SqlResult<Vec<JobRow>> {
+        let query = self.sql.job_states.query().uncached();
+        query.bind(AwaitedMessage::rows(jobs)).all(connection).await
+    }
+
+    /// Those of the events that wait in the outbox, each with the time until it is due if it is scheduled.
+    pub(crate) async fn waiting_events(
+        &self,
+        connection: &mut dyn Session,
+        (processes, ids): (Vec<&str>, Vec<Uuid>),
+    ) -> SqlResult<BTreeMap<Uuid, Option<Duration>>> {
+        if ids.is_empty() {
+            return Ok(BTreeMap::new());
+        }
+        let query = self.sql.job_events.query().uncached().bind(&*processes);
+        let rows: Vec<(Uuid, Option<i64>)> = query.bind(&*ids).all(connection).await?;
+        let rows = rows.into_iter();
+        Ok(rows.map(|(id, due)| (id, due.map(from_millis))).collect())
+    }
+
+    /// Without its table, it stores nothing.
+    pub(crate) async fn store_handlers(
+        &self,
+        connection: &mut dyn Session,
+        instance: Uuid,
+        rows: &[HandlerRow],
+    ) -> SqlResult<()> {
+        if !self.has_cancellations(connection).await? {
+            return Ok(());
+        }
+        let texts = |get: fn(&HandlerRow) -> _| Value::texts(rows.iter().map(get));
+        let flags = |get: fn(&HandlerRow) -> _| Value::Booleans(rows.iter().map(get).collect());
+        let rows = Value::Rows(vec![
+            ("consumer", texts(|row| Some(row.consumer))),
+            ("event_type", texts(|row| Some(row.event_type))),
+            ("call_name", texts(|row| row.call)),
+            ("may_repeat", flags(|row| row.may_repeat)),
+            ("can_cancel", flags(|row| row.can_cancel)),
+        ]);
+        let query = self.sql.handlers_store.query().bind(instance);
+        query.bind(rows).run(connection).await
+    }
+
+    /// The process of a running instance that might not respect the cancellation of a job.
+    pub(crate) async fn differing_instance(
+        &self,
+        connection: &mut dyn Session,
+        job: JobKey<'_>,
+        call: &str,
+    ) -> SqlResult<Option<String>> {
+        let query = self.sql.handlers_differ.query().bind(job.consumer);
+        let query = query.bind(job.event_type).bind(call);
+        query.optional(connection).await
+    }
+
+    /// Sets or removes a short limit on the waits for locks.
+    pub(crate) async fn limit_lock_waits(
+        &self,
+        connection: &mut dyn Session,
+        is_limited: bool,
+    ) -> SqlResult<()> {
+        let statement = match is_limited {
+            true => &self.sql.cancel_limit,
+            false => &self.sql.cancel_unlimit,
+        };
+        statement.query().run(connection).await
+    }
+
+    /// Adds a cancellation. If it exists, returns whether its job had begun.
+    pub(crate) async fn begin_cancellation(
+        &self,
+        connection: &mut dyn Session,
+        job: JobKey<'_>,
+        keep_for: Duration,
+    ) -> SqlResult<Option<bool>> {
+        let query = self.sql.cancel_begin.query().bind(job.consumer);
+        query.bind(job.id).bind(keep_for).one(connection).await
+    }
+
+    /// Returns the id of a job's call, which it adds if necessary.
+    pub(crate) async fn add_cancelled_call(
+        &self,
+        connection: &mut dyn Session,
+        job: JobKey<'_>,
+        call: &str,
+    ) -> SqlResult<i64> {
+        let key = job.id.to_string();
+        let query = self.sql.cancel_call.query().bind(job.consumer).bind(job.id);
+        let query = query.bind(&key).bind(job.event_type).bind(call);
+        query.one(connection).await
+    }
+
+    /// Inserts the job's key, and makes the parked message `wakes` due. Returns `false` if the key exists.
+    pub(crate) async fn finish_cancellation(
+        &self,
+        connection: &mut dyn Session,
+        job: JobKey<'_>,
+        has_begun: bool,
+        wakes: Option<i64>,
+    ) -> SqlResult<bool> {
+        let (key, query) = (job.id.to_string(), self.sql.cancel_finish.query());
+        let query = query.bind(job.consumer).bind(job.id).bind(&key);
+        let query = query.bind(job.event_type).bind(has_begun).bind(wakes);
+        query.has_rows(connection).await
+    }
+
+    /// Removes the cancellations whose keys retention has removed.
+    pub(crate) async fn remove_cancellations(&self, connection: &mut dyn Session) -> SqlResult<()> {
+        self.sql.cancel_remove.query().run(connection).await
+    }
+
+    /// Locks and returns those of the parked messages whose running call a discard stops.
+    pub(crate) async fn lock_running_jobs(
+        &self,
+        connection: &mut dyn Session,
+        ids: &[i64],
+    ) -> SqlResult<Vec<i64>> {
+        if ids.is_empty() || !self.has_cancellations(connection).await? {
+            return Ok(Vec::new());
+        }
+        let query = self.sql.job_lock_running.query().bind(ids);
+        query.all(connection).await
+    }
+}
+
+impl FromRow for JobRow {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            state: row.read()?,
+            attempts: row.read()?,
+            last_error: row.read()?,
+            has_begun: row.read()?,
+            is_finished: row.read()?,
+            call_id: row.read()?,
+            parked_id: row.read()?,
+        })
+    }
+}

@@ -1,7 +1,7 @@
 //! The three answers of a cancellation, its refusals, and the discard of a running job.
 
 use CancelOutcome::{Cancelled, Stopping, TooLate};
-use outbox_runtime::dead_letters::{Note, ParkedFilter, ParkedState};
+use outbox_runtime::dead_letters::{Note, ParkedFilter, ParkedId, ParkedState};
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 
 use super::*;
@@ -143,7 +143,7 @@ async fn a_discard_stops_a_job_but_no_payment<DB: TestDatabase>(fixture: Fixture
     let first = "SELECT CAST(id AS text) FROM outbox_parked_message WHERE sequence = 1";
     let ids = fixture.texts(first).await;
     let discard = async || {
-        let ids = ids.iter().map(|id| id.parse().unwrap());
+        let ids = ids.iter().map(|id| id.parse::<ParkedId>().unwrap());
         let ids = outbox_runtime::dead_letters::Selection::from_iter(ids);
         let note = Note::new("test", "a mistake").unwrap();
         let run = outbox.dead_letters().discard(ids, note);

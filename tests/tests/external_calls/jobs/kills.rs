@@ -68,7 +68,7 @@ async fn job(event: &Drawn, provider: State<Provider>) -> Result<(), CallError> 
 }
 
 #[external_call(name = "lottery.payment", on_unknown = retry(within = "1h"), timeout = "2s", concurrency = 4, handler(key = "{message_id}"))]
-async fn payment(event: &Drawn, provider: State<Provider>) -> Result<(), CallError> {
+async fn payment(event: &Drawn, _: &Call, provider: State<Provider>) -> Result<(), CallError> {
     let effect = provider(event.work("lottery.payment").await);
     effect.await.map_err(CallError::unknown)
 }

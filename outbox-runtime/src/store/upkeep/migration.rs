@@ -310,7 +310,8 @@ impl<DB: MigrationStore> TypedStore<DB> {
             | TENANCY_MIGRATION
             | RATES_MIGRATION
             | JOBS_MIGRATION
-            | BACKLOGS_MIGRATION => false,
+            | BACKLOGS_MIGRATION
+            | CANCELLATIONS_MIGRATION => false,
             _ => true,
         };
         let mut versions = DB::MIGRATIONS.iter().map(|one| one.0);

@@ -132,7 +132,7 @@ impl<DB: Backend> DeadLetters<DB> {
     /// Cancel safe: it only reads.
     pub async fn count(&self, filter: &ParkedFilter) -> Result<u64, DeadLetterError> {
         let mut search = Search::new(&self.outbox.inner, filter, i64::MIN).await?;
-        Ok(search.count(i64::MAX).await?)
+        Ok(search.count().await?)
     }
 
     /// Returns everything that is stored about a message, including its payload. `None` if there is no parked or

@@ -80,11 +80,10 @@ impl<'a> Search<'a> {
     }
 
     pub(super) async fn list(&mut self, limit: u32) -> Result<Vec<ParkedMessage>, Error> {
-        let (mut messages, names) = self
-            .read(limit, |store, connection, request| {
-                Box::pin(store.list_parked(connection, request))
-            })
-            .await?;
+        let found = self.read(limit.into(), |store, connection, request| {
+            Box::pin(store.list_parked(connection, request))
+        });
+        let (mut messages, names) = found.await?;
         for message in &mut messages {
             names.show(&mut message.consumer);
         }
@@ -92,64 +91,45 @@ impl<'a> Search<'a> {
     }
 
     pub(super) async fn errors(&mut self, limit: u32) -> Result<Vec<LastError>, Error> {
-        let found = self.read(limit, |store, connection, request| {
+        let found = self.read(limit.into(), |store, connection, request| {
             Box::pin(store.parked_errors(connection, request))
         });
         Ok(found.await?.0)
     }
 
+    pub(super) async fn count(&mut self) -> Result<u64, Error> {
+        // Each step gives one number.
+        let counts = self.read(i64::MAX, |store, connection, request| {
+            Box::pin(async { Ok(vec![store.count_parked(connection, request).await?]) })
+        });
+        Ok(counts.await?.0.iter().sum::<i64>().unsigned_abs())
+    }
+
     async fn read<T>(
         &mut self,
-        limit: u32,
+        mut limit: i64,
         query: Query<T>,
     ) -> Result<(Vec<T>, ConsumerNames), Error> {
         let (mut connection, store) = (self.service.connection().await?, &*self.service.store);
-        let names = use_stored_name(self.service, &mut *connection, &mut self.criteria).await;
-        let names = names.map_err(Error::database(READING))?;
-        self.step = limit.min(MAX_STEP);
-        let (mut messages, mut limit) = (Vec::new(), i64::from(limit));
-        while limit > 0
-            && let Some(ids) = self
-                .next_candidates(&mut *connection)
-                .await
-                .map_err(Error::database(READING))?
-        {
-            let request = ParkedRequest {
-                limit,
-                ids: &ids,
-                criteria: &self.criteria,
-            };
-            let found = query(store, &mut *connection, &request)
-                .await
-                .map_err(Error::database(READING))?;
-            limit -= i64::try_from(found.len()).unwrap_or(limit);
-            messages.extend(found);
-        }
-        Ok((messages, names))
-    }
-
-    pub(super) async fn count(&mut self, ceiling: i64) -> Result<u64, Error> {
-        let (mut connection, store) = (self.service.connection().await?, &*self.service.store);
-        let names = use_stored_name(self.service, &mut *connection, &mut self.criteria).await;
-        names.map_err(Error::database(READING))?;
-        let mut count = 0;
-        while count < ceiling
-            && let Some(ids) = self
-                .next_candidates(&mut *connection)
-                .await
-                .map_err(Error::database(READING))?
-        {
-            let request = ParkedRequest {
-                limit: ceiling - count,
-                ids: &ids,
-                criteria: &self.criteria,
-            };
-            count += store
-                .count_parked(&mut *connection, &request)
-                .await
-                .map_err(Error::database(READING))?;
-        }
-        Ok(count.unsigned_abs())
+        let read = async {
+            let names = use_stored_name(self.service, &mut *connection, &mut self.criteria).await?;
+            self.step = u32::try_from(limit).unwrap_or(MAX_STEP).min(MAX_STEP);
+            let mut rows = Vec::new();
+            while limit > 0
+                && let Some(ids) = self.next_candidates(&mut *connection).await?
+            {
+                let request = ParkedRequest {
+                    limit,
+                    ids: &ids,
+                    criteria: &self.criteria,
+                };
+                let found = query(store, &mut *connection, &request).await?;
+                limit -= i64::try_from(found.len()).unwrap_or(limit);
+                rows.extend(found);
+            }
+            Ok((rows, names))
+        };
+        read.await.map_err(Error::database(READING))
     }
 
     /// The candidates of the lookup that gets furthest.

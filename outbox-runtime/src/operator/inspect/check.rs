@@ -135,21 +135,11 @@ impl Service {
 
     /// Checks what needs no privileges. Returns the missing tables, views and indexes.
     async fn check_catalogs(&self, check: &mut DatabaseCheck) -> Result<Vec<String>, Error> {
-        let (mut connection, store) = (self.connection().await?, &*self.store);
         let mut objects = self.store.created_objects();
-        let findings = store.check_server(&mut *connection, &objects).await;
-        check.findings.extend(
-            findings
-                .map_err(Error::database(CHECKING))?
-                .into_iter()
-                .map(finding),
-        );
-        let probed = store.probe_privileges(&mut *connection).await;
-        check
-            .findings
-            .extend(probed.map_err(Error::database(CHECKING))?.map(finding));
-        let found = store.find_objects(&mut *connection, &objects).await;
-        for (name, rows, bytes) in found.map_err(Error::database(CHECKING))? {
+        let mut findings = store_read!(self, CHECKING, check_server(&objects))?;
+        findings.extend(store_read!(self, CHECKING, probe_privileges())?);
+        check.findings.extend(findings.into_iter().map(finding));
+        for (name, rows, bytes) in store_read!(self, CHECKING, find_objects(&objects))? {
             objects.retain(|object| *object != name);
             check.tables.extend(bytes.map(|bytes| TableSize {
                 name,

@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::text::nearest;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{Backend, Error, RELAY};
 use crate::unit_of_work::Outbox;
 
@@ -93,10 +93,7 @@ impl<DB: Backend> Outbox<DB> {
 impl Service {
     pub(crate) async fn known_names(&self) -> Result<KnownNames, Error> {
         const READING: &str = "reading the known names";
-        let (mut connection, store) = (self.connection().await?, &*self.store);
-        let list = store.consumer_list(&mut *connection).await;
-        let list = list.map_err(Error::database(READING))?;
-        let recent = store.recent_names(&mut *connection).await;
+        let list = store_read!(self, READING, consumer_list())?;
         let mut known = KnownNames::default();
         known.add(NameKind::Consumer, RELAY);
         for key in list.handlers.iter().map(|handler| &handler.key) {
@@ -104,7 +101,7 @@ impl Service {
             known.add(NameKind::Consumer, list.names.shown(&key.consumer));
             known.add(NameKind::EventType, &key.event_type);
         }
-        for (kind, name) in recent.map_err(Error::database(READING))? {
+        for (kind, name) in store_read!(self, READING, recent_names())? {
             match kind.as_str() {
                 "consumer" => known.add(NameKind::Consumer, list.names.shown(&name)),
                 "saga" => known.add(NameKind::Saga, list.names.shown(&name)),

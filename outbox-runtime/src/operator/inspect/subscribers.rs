@@ -33,10 +33,8 @@ impl SubscriberStatus {
         let served: BTreeSet<_> = served.flatten().collect();
         let mut groups = BTreeMap::<&str, BTreeSet<_>>::new();
         for row in &rows {
-            groups
-                .entry(&row.group)
-                .or_default()
-                .insert(row.event_type.clone());
+            let event_types = groups.entry(&row.group).or_default();
+            event_types.insert(row.event_type.clone());
         }
         let describe = |(group, event_types): (&str, _)| Self {
             group: group.to_owned(),

@@ -114,18 +114,11 @@ impl Store {
     pub(crate) async fn next_cause(
         &self,
         connection: &mut dyn Session,
-        after: &(i64, String, String),
+        (cause, consumer, waits_for): &(i64, String, String),
         ceiling: u32,
     ) -> SqlResult<Option<CauseColumns>> {
-        let (cause, consumer, waits_for) = after;
-        let query = self
-            .sql
-            .parked_next_cause
-            .query()
-            .bind(*cause)
-            .bind(consumer)
-            .bind(waits_for)
-            .bind(ceiling);
+        let query = self.sql.parked_next_cause.query().bind(*cause);
+        let query = query.bind(consumer).bind(waits_for).bind(ceiling);
         query.optional(connection).await
     }
 
@@ -165,8 +158,8 @@ impl Store {
         ceiling: u32,
     ) -> SqlResult<Vec<(String, String, i64)>> {
         let query = self.sql.audit_subjects.query().bind(run).bind(ceiling);
-        let subjects: Vec<Subject> = query.all(connection).await?;
-        Ok(subjects.into_iter().map(|subject| subject.0).collect())
+        let rows: Vec<(_, LossyText, _)> = query.all(connection).await?;
+        Ok(rows.into_iter().map(|it| (it.0, it.1.0, it.2)).collect())
     }
 
     /// Returns id, name and idempotency key of the calls that a run has settled.
@@ -183,8 +176,8 @@ impl Store {
         &self,
         connection: &mut dyn Session,
     ) -> SqlResult<Vec<(String, String)>> {
-        let names: Vec<RecentName> = self.sql.recent_names.query().all(connection).await?;
-        Ok(names.into_iter().map(|name| (name.0, name.1)).collect())
+        let rows: Vec<(_, LossyText)> = self.sql.recent_names.query().all(connection).await?;
+        Ok(rows.into_iter().map(|it| (it.0, it.1.0)).collect())
     }
 
     /// Returns parked and discarded messages, ordered by id, without their tenants.
@@ -393,26 +386,12 @@ type Example = (Option<String>, Option<OpenCall>);
 /// The columns of `audit_runs.sql`.
 type RunColumns = (Uuid, OffsetDateTime, String, String, String, Option<String>);
 
-/// A row of `audit_subjects.sql`: consumer, event type and number of notes.
-struct Subject((String, String, i64));
+/// A text that a writer in another language may have stored with invalid UTF-8.
+struct LossyText(String);
 
-impl FromRow for Subject {
+impl FromRow for LossyText {
     fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (consumer, event_type) = (row.read()?, row.read_lossy()?);
-        Ok(Self((
-            consumer,
-            event_type.unwrap_or_default(),
-            row.read()?,
-        )))
-    }
-}
-
-/// A row of `recent_names.sql`.
-struct RecentName(String, String);
-
-impl FromRow for RecentName {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self(row.read()?, row.read_lossy()?.unwrap_or_default()))
+        Ok(Self(row.read_lossy()?.unwrap_or_default()))
     }
 }
 

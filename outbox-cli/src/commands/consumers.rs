@@ -128,7 +128,14 @@ impl Report for List<'_> {
 
 pub(super) fn write_backlogs(consumers: &[ConsumerStatus], text: &mut Text) {
     for consumer in consumers {
-        if let Some(backlog) = &consumer.backlog {
+        // A queue includes the backlog.
+        if let Some(queue) = &consumer.job_queue {
+            text.line(format!("{}: {queue}.", consumer.name));
+            text.line(match &queue.call {
+                Some(call) => format!("  The limit is the `concurrency` of the call {call}."),
+                None => "  The limit is the `concurrency` of `ConsumerOptions`.".to_owned(),
+            });
+        } else if let Some(backlog) = &consumer.backlog {
             text.line(format!("{} is {backlog}.", consumer.name));
         }
     }

@@ -1,6 +1,7 @@
 mod advice;
 mod change;
 mod filter;
+pub(super) mod final_failures;
 mod show;
 
 use anyhow::{Result, ensure};
@@ -24,7 +25,7 @@ pub(super) const MAX_ERROR: usize = 160;
 
 #[derive(clap::Subcommand)]
 pub(crate) enum Command {
-    /// Group the dead and retrying messages by their errors
+    /// Group the dead and retrying messages by their errors, and the final failures of the last 24 hours
     Causes {
         /// Maximum number of causes of each database, up to 10,000
         #[arg(long, default_value_t = 200)]
@@ -56,6 +57,16 @@ struct OfService<'a, T> {
     service: &'a str,
     #[serde(flatten)]
     result: T,
+}
+
+#[derive(Serialize)]
+struct CauseList<'a> {
+    #[serde(skip)]
+    service: &'a str,
+    #[serde(skip)]
+    limit: u32,
+    #[serde(flatten)]
+    result: Causes,
 }
 
 impl Command {
@@ -99,10 +110,11 @@ async fn parked_ids(id: MessageRef, outbox: &dyn Operations) -> Result<Vec<Parke
     Ok(ids)
 }
 
-async fn causes(database: &Database, limit: u32) -> Result<OfService<'_, Causes>> {
+async fn causes(database: &Database, limit: u32) -> Result<CauseList<'_>> {
     let result = database.open().await?.message_causes(limit).await?;
-    Ok(OfService {
+    Ok(CauseList {
         service: &database.name,
+        limit,
         result,
     })
 }
@@ -121,9 +133,23 @@ async fn list<'a>(
     })
 }
 
-impl Report for OfService<'_, Causes> {
+impl Report for CauseList<'_> {
     fn write(&self, text: &mut Text) {
-        let Self { service, result } = self;
+        let failures = &self.result.final_failures;
+        if self.result.causes.is_empty() && !failures.is_empty() {
+            text.line("No message is dead or retrying.");
+        } else {
+            self.write_causes(text);
+        }
+        final_failures::write(failures, self.limit as usize, self.service, text);
+    }
+}
+
+impl CauseList<'_> {
+    fn write_causes(&self, text: &mut Text) {
+        let Self {
+            service, result, ..
+        } = self;
         let row = |cause: &Cause| {
             [
                 cause.id.to_string(),

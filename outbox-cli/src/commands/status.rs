@@ -8,6 +8,7 @@ use outbox_runtime::inspect::{
 use serde::Serialize;
 
 use super::consumers::{write_backlogs, write_readers};
+use super::messages::final_failures;
 use crate::args::BrokerArgs;
 use crate::database::Database;
 use crate::database::other_outboxes::{OtherOutboxes, describe};
@@ -18,6 +19,8 @@ use crate::session::Session;
 
 /// Maximum number of running messages in the text.
 const MAX_RUNNING: usize = 20;
+/// Maximum number of causes of final failures in the text.
+const MAX_FINAL_CAUSES: usize = 5;
 
 #[derive(clap::Args)]
 #[command(after_help = "Exit codes:
@@ -43,6 +46,8 @@ pub(crate) struct Args {
 
 #[derive(Serialize)]
 struct Overview {
+    #[serde(skip)]
+    service: String,
     severity: Severity,
     findings: Vec<Finding>,
     #[serde(flatten)]
@@ -97,6 +102,7 @@ impl Args {
             ));
         }
         Ok(Overview {
+            service: database.name.clone(),
             severity: Severity::of(&findings),
             findings,
             status,
@@ -112,9 +118,16 @@ impl Report for Overview {
         let Status {
             consumers,
             instances,
+            final_failures: failures,
             ..
         } = &self.status;
         text.findings(&self.findings);
+        if !failures.is_empty() {
+            text.line(format!(
+                "note: {}; see below",
+                final_failures::summary(failures)
+            ));
+        }
         self.migrations.write(text);
         if let Some(others) = &self.unknown_outboxes {
             text.line(format!("note: {others}"));
@@ -141,6 +154,7 @@ impl Report for Overview {
             let rows = instances.iter().map(|one| self.instance_row(one));
             text.table(["host:pid", "role", "owns", "state"], rows);
         }
+        final_failures::write(failures, MAX_FINAL_CAUSES, &self.service, text);
     }
 
     fn severity(&self) -> Severity {

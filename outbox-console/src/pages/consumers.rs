@@ -10,7 +10,9 @@ use crate::failure::Result;
 use crate::html::chart::{WINDOWS, chart, delay_chart};
 use crate::html::layout::View;
 use crate::html::parts::{self, Tone, action, badge, table};
-use crate::html::values::{consumer, number, or_dash, process, rate, short, status_count, time};
+use crate::html::values::{
+    consumer, count, number, or_dash, process, rate, short, status_count, time,
+};
 use crate::link::Page;
 use crate::request::Request;
 
@@ -24,6 +26,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
         ];
         html! {
             (table(columns, rows, "No consumer has started."))
+            (job_queues(status))
             @for queue in &status.rate_queues {
                 p { strong { (short(&queue.call)) } " waits for the rate limit until " (time(status.read_at + queue.wait)) "." }
             }
@@ -43,6 +46,21 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
         tools: parts::tabs(request, "window", period, WINDOWS.map(|(name, _)| name)),
         ..View::new("Consumers", body)
     })
+}
+
+/// A sentence for each consumer whose jobs wait for a slot.
+pub(super) fn job_queues(status: &Status) -> Markup {
+    html! {
+        @for consumer in &status.consumers {
+            @if let Some(queue) = &consumer.job_queue {
+                p {
+                    strong { (short(&consumer.name)) } ": " (queue) ". The limit is the " code { "concurrency" } " of "
+                    @if let Some(call) = &queue.call { "the call " (short(call)) } @else { code { "ConsumerOptions" } }
+                    "."
+                }
+            }
+        }
+    }
 }
 
 fn forget_commands(service: &str, status: &Status) -> Markup {
@@ -106,7 +124,12 @@ fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Markup; 7]
         html! {
             @let delay = text::duration(status.delay);
             @if status.delay > MAX_AGE { (badge(Tone::Bad, &delay)) } @else { (delay) }
-            @if let Some(backlog) = &status.backlog { small { (backlog) } }
+            // A queue includes the backlog.
+            @if let Some(queue) = &status.job_queue {
+                small { (count(queue.waiting)) " job(s) wait for a slot" }
+            } @else if let Some(backlog) = &status.backlog {
+                small { (backlog) }
+            }
         },
         html! { (rate(status.per_second)) },
         list("parked", status.parked.total),

@@ -1,6 +1,6 @@
 use maud::{Markup, html};
-use outbox_runtime::dead_letters::{Cause, Causes, NextStep};
-use outbox_runtime::inspect::text::option;
+use outbox_runtime::dead_letters::{Cause, Causes, FinalCause, MAX_COUNT, NextStep};
+use outbox_runtime::inspect::text::{self, option};
 
 use super::ROWS;
 use super::messages::{of_consumer, tenant};
@@ -19,15 +19,42 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     let body = parts::cards(request, &causes.await?, |service, causes: &Causes| {
         let rows = causes.causes.iter().map(|it| row(request, service, it));
         html! {
-            (table(["Error", "Consumer", "Dead", "Retrying", "First and last", ""], rows, "No message has failed."))
+            (table(["Error", "Consumer", "Dead", "Retrying", "First and last", ""], rows, "No message is dead or retrying."))
             p.more {
                 @if causes.has_more { "There are more causes, which can be more frequent. " }
                 a href=(Page::Messages.of(service).with("state", "parked")) { "All parked messages" }
             }
+            (final_failures(service, &causes.final_failures))
             (other_repairs(service))
         }
     });
     Ok(View::new("Failed messages by cause", body))
+}
+
+/// They are discarded, so they have no repair.
+fn final_failures(service: &str, causes: &[FinalCause]) -> Markup {
+    // If not all were read, each number can be higher.
+    let is_cut = causes.iter().map(|it| it.messages).sum::<u64>() >= MAX_COUNT.into();
+    let ceiling = if is_cut { 0 } else { u64::MAX };
+    let row = |cause: &FinalCause| {
+        [
+            html! { a.error href=(message_link(service, cause.example_id)) { (short(&cause.example)) } },
+            html! { (short(&cause.consumer)) },
+            html! { (text::count(cause.messages, ceiling)) },
+            time(cause.last_at),
+        ]
+    };
+    html! {
+        @if !causes.is_empty() {
+            h3 { "Final failures in the last 24 hours" }
+            p.muted { "Their failure events were raised, and they are not tried again." }
+            (table(["Error", "Consumer", "Failed", "Last"], causes.iter().take(ROWS as usize).map(row), ""))
+            p.more {
+                @if causes.len() > ROWS as usize { "There are more causes, which are less frequent. " }
+                a href=(Page::Messages.of(service).with("state", "discarded")) { "All discarded messages" }
+            }
+        }
+    }
 }
 
 /// The commands for the repairs that the console lacks. None of them changes anything.

@@ -7,7 +7,7 @@ use crate::failure::Result;
 use crate::html::chart::{POINTS, WINDOWS, chart, delay_chart};
 use crate::html::layout::View;
 use crate::html::parts::{self, Tone, badge, notice, with_code};
-use crate::html::values::{number, rate, status_count, time};
+use crate::html::values::{count, number, rate, short, status_count, time};
 use crate::link::{Link, Page};
 use crate::request::Request;
 use crate::service::Outbox;
@@ -42,8 +42,12 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
             (notice(Tone::Good, html! { strong { "No problems in the databases." } " The console does not query the broker." }))
         }
         @for (service, finding) in &findings { (problem(request, service, finding)) }
+        @for (service, result) in &services {
+            @if let Ok((status, ..)) = result { (final_failures(request, service, status)) }
+        }
         (parts::cards(request, &services, |_, (status, activity, setup): &(_, Result<Vec<_>>, Setup)| html! {
             (numbers(status))
+            (super::consumers::job_queues(status))
             @for note in &setup.notes { p.muted { (with_code(note)) } }
             (activity.as_deref().map_or_else(parts::failure, charts))
         }))
@@ -125,6 +129,23 @@ fn problem(request: &Request, service: &str, finding: &Finding) -> Markup {
                 }
             }
             @if let Some((label, link)) = page_of(service, &finding.code) { a.button href=(link) { (label) } }
+        }
+    }
+}
+
+/// They need no operator, so they are not a problem.
+fn final_failures(request: &Request, service: &str, status: &Status) -> Markup {
+    let causes = &status.final_failures;
+    html! {
+        @if let Some(first) = causes.first() {
+            div.notice.problem.(Tone::Plain) {
+                div {
+                    strong { (request.shown_name(service)) } " · "
+                    (count(causes.iter().map(|it| it.messages).sum())) " final failure(s) in the last 24 hours"
+                    p.muted { "Most frequent, in " (short(&first.consumer)) ": " span.error { (short(&first.example)) } }
+                }
+                a.button href=(Page::Failures.of(service)) { "See the causes" }
+            }
         }
     }
 }

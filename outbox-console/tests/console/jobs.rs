@@ -1,15 +1,21 @@
-//! Running jobs, queues of rate limits, and failure events.
+//! Running jobs, queues of rate limits and of slots, and failure events.
 
 use std::future::pending;
 
 use outbox_console::Console;
+use outbox_runtime::app::RunningApp;
 use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, on_each_database};
+use outbox_test_support::eventually;
+use outbox_tests::{Fixture, TestDatabase, on_each_database, raise};
 
+use crate::scene::{ESCAPED, MARKUP};
 use crate::site::Site;
 
-on_each_database!(jobs_queues_and_failure_events_are_shown);
+on_each_database!(
+    jobs_queues_and_failure_events_are_shown,
+    final_failures_and_waiting_jobs_are_shown,
+);
 
 #[domain_event(version = 1)]
 struct ReportWanted {}
@@ -78,4 +84,46 @@ async fn jobs_queues_and_failure_events_are_shown<DB: TestDatabase>(fixture: Fix
         .get(&format!("change?service=test&action=requeue&id={id}"))
         .await;
     dry_run.check(200, &["The failure event ReportFailed was raised"]);
+}
+
+#[external_call(name = "export.render", on_unknown = repeat, timeout = "1h", concurrency = 1, handler(key = "{message_id}"))]
+async fn render(_: &ReportWanted) -> Result<(), CallError> {
+    pending().await
+}
+
+#[external_call(name = "export.upload", on_unknown = repeat, handler(key = "{message_id}", final_failure = failed))]
+async fn upload(_: &ReportWanted) -> Result<(), CallError> {
+    let path = "reports/".repeat(60);
+    Err(CallError::permanent(format!("no room for {path}{MARKUP}")))
+}
+
+/// Nine jobs have failed for good, and eight wait behind a running one.
+pub async fn start_exports<DB: TestDatabase>(fixture: &Fixture<DB>) -> (RunningApp, Site) {
+    let app = App::new(fixture.outbox.clone())
+        .without_table_check::<outbox_tests::bank::Account>()
+        .select_consumers(|name| name.starts_with("export."));
+    let app = app.broker(DatabaseBroker::new(&fixture.outbox)).start();
+    let app = app.await.unwrap();
+    for _ in 0..9 {
+        raise(&fixture.outbox, ReportWanted {}).await;
+    }
+    let failures = "SELECT count(*) FROM inbox_failure";
+    fixture.wait_for(failures, 9).await;
+    let site = Site::start(Console::new(&fixture.outbox)).await;
+    eventually!({
+        fixture.age_parked(std::time::Duration::from_secs(1)).await;
+        site.get("consumers").await.html.contains(WAITING)
+    });
+    (app, site)
+}
+
+const WAITING: &str = "8 job(s) wait for a slot behind 1 running; there is no estimate";
+
+async fn final_failures_and_waiting_jobs_are_shown<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let (_app, site) = start_exports(&fixture).await;
+    let parts = ["9 final failure(s) in the last 24 hours", ESCAPED, WAITING];
+    site.get("overview").await.check(200, &parts);
+    let page = site.get("failures").await;
+    page.check(200, &["Final failures", "export.upload", ESCAPED]);
+    assert!(!page.html.contains("change?"), "{}", page.html);
 }

@@ -126,3 +126,21 @@ async fn chromium_keeps_names_whole_and_typed_text_and_discards_ticked_rows() {
     browser.press(&format!("{trip}{ENTER}")).await;
     browser.wait_for("is a dead letter").await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs Chromium"]
+async fn chromium_shows_final_failures_and_waiting_jobs_as_text_and_on_a_phone() {
+    let fixture = outbox_tests::sqlite().await;
+    let (_app, site) = crate::jobs::start_exports(&fixture).await;
+    let browser = Browser::start().await;
+    for width in [1200, 360] {
+        browser.emulate(width, "light").await;
+        for page in ["overview", "failures", "consumers"] {
+            browser.open(&site.url("operator", page)).await;
+            browser.screenshot(&format!("jobs-{width}-{page}")).await;
+            let facts = "[document.querySelectorAll('.injected').length, document.documentElement.scrollWidth]";
+            let facts = browser.eval(facts).await;
+            assert_eq!(facts, serde_json::json!([0, width]), "{page}");
+        }
+    }
+}

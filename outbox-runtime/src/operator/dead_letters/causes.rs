@@ -5,10 +5,11 @@ use serde::Serialize;
 use time::OffsetDateTime;
 
 use super::error::{DeadLetterError, READING, check_range};
+use super::final_causes::FinalCause;
 use super::messages::{DeadLetters, MAX_COUNT};
 use super::next_step::NextStep;
 use crate::service::Service;
-use crate::store::{Backend, CauseId, Error, OpenCall, ParkedId, RELAY};
+use crate::store::{Backend, CauseId, Error, OpenCall, ParkedId, RELAY, Session, SqlResult};
 
 /// The result of [`DeadLetters::causes`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -18,6 +19,9 @@ pub struct Causes {
     pub causes: Vec<Cause>,
     /// Whether the limit left out causes. They can be more frequent than the listed ones.
     pub has_more: bool,
+    /// The causes of the final failures of the last 24 hours, the most frequent first. The limit does not apply to them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub final_failures: Vec<FinalCause>,
 }
 
 /// The failed messages of one consumer with the same kind of error.
@@ -56,9 +60,7 @@ impl Cause {
     pub fn is_of_invalid_messages(&self) -> bool {
         crate::store::stored_texts::is_invalid_message(self.consumer.as_deref(), &self.example)
     }
-}
 
-impl Cause {
     /// What an operator should do about its example. The id of a call is that of the example.
     pub fn next_step(&self) -> NextStep {
         match self.dead {
@@ -75,6 +77,7 @@ impl Cause {
 
 impl<DB: Backend> DeadLetters<DB> {
     /// Groups dead and retrying messages by cause and consumer. `limit` is the maximum number of groups, 1 to 10,000.
+    /// The result also has the recent [final failures](FinalCause).
     ///
     /// # Errors
     /// [`DeadLetterError`] if an argument is invalid or the database fails.
@@ -89,16 +92,17 @@ impl<DB: Backend> DeadLetters<DB> {
 impl Service {
     pub(crate) async fn message_causes(&self, limit: u32) -> Result<Causes, DeadLetterError> {
         check_range("limit", limit, MAX_COUNT)?;
-        let (mut connection, store) = (self.connection().await?, &*self.store);
-        let tenants = self.known_tenants(&mut *connection).await;
-        let tenants = tenants.map_err(Error::database(READING))?;
+        let mut connection = self.connection().await?;
+        let causes = self.read_causes(&mut *connection, limit).await;
+        Ok(causes.map_err(Error::database(READING))?)
+    }
+
+    async fn read_causes(&self, connection: &mut dyn Session, limit: u32) -> SqlResult<Causes> {
+        let (store, tenants) = (&*self.store, self.known_tenants(connection).await?);
         let mut causes = BTreeMap::new();
         let mut after = (i64::MIN, String::new(), String::new());
         let has_more = loop {
-            let next = store
-                .next_cause(&mut *connection, &after, MAX_COUNT)
-                .await
-                .map_err(Error::database(READING))?;
+            let next = store.next_cause(connection, &after, MAX_COUNT).await?;
             let Some((id, consumer, waits_for, count, example_id, (example, call))) = next else {
                 break false;
             };
@@ -123,13 +127,11 @@ impl Service {
                 call,
                 has_failure_event: false,
             });
-            let times = store.cause_times(&mut *connection, &after).await;
-            let (first_at, last_at) = times.map_err(Error::database(READING))?;
+            let (first_at, last_at) = store.cause_times(connection, &after).await?;
             cause.first_at = cause.first_at.into_iter().chain(first_at).min();
             cause.last_at = cause.last_at.max(last_at);
             if let Some(tenants) = &tenants {
-                let found = store.cause_tenants(&mut *connection, tenants, &after).await;
-                let found = found.map_err(Error::database(READING))?;
+                let found = store.cause_tenants(connection, tenants, &after).await?;
                 cause.tenants.extend(found.into_values());
             }
             match waits_for.as_str() {
@@ -138,20 +140,21 @@ impl Service {
             }
         };
         let mut causes: Vec<_> = causes.into_values().collect();
-        let list = store.consumer_list(&mut *connection).await;
-        let names = list.map_err(Error::database(READING))?.names;
+        let names = store.consumer_list(connection).await?.names;
         let examples = Vec::from_iter(causes.iter().map(|cause| cause.example_id.number()));
-        let failures = store.failures(&mut *connection, &examples).await;
-        let mut failures = failures.map_err(Error::database(READING))?;
+        let mut failures = store.failures(connection, &examples).await?;
         for cause in &mut causes {
-            let failure = failures
-                .remove(&cause.example_id.number())
-                .unwrap_or_default();
+            let failure = failures.remove(&cause.example_id.number());
+            let failure = failure.unwrap_or_default();
             cause.call = cause.call.filter(|call| call.needs_operator(&failure));
             cause.has_failure_event = failure.event_type.is_some();
             names.show(&mut cause.consumer);
         }
         causes.sort_by_key(|cause| Reverse(cause.dead + cause.retrying));
-        Ok(Causes { causes, has_more })
+        Ok(Causes {
+            causes,
+            has_more,
+            final_failures: FinalCause::read(store, connection).await?,
+        })
     }
 }

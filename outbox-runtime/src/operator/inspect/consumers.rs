@@ -4,7 +4,7 @@ use std::time::Duration;
 use serde::Serialize;
 
 use super::delays::Absence;
-use super::{ConsumerBacklog, Pause};
+use super::{ConsumerBacklog, JobQueue, Pause};
 use crate::store::{ConsumerList, ParkedSummary, RateRow, RegisteredHandler};
 
 /// At this number of messages a second, due messages are a backlog that shows as the delay. They don't lack an instance.
@@ -33,6 +33,12 @@ pub struct ConsumerStatus {
     /// [`DatabaseBroker`](crate::broker::DatabaseBroker).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub backlog: Option<ConsumerBacklog>,
+    /// Its jobs that wait for a slot, if its delay is at least 5 seconds.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub job_queue: Option<JobQueue>,
+    /// The time for one message at its rate of the last minute.
+    #[serde(skip)]
+    pub(super) seconds_each: Option<f64>,
     /// `delay` without its parked messages.
     #[serde(skip)]
     pub(super) delay_at_broker: Duration,
@@ -136,6 +142,7 @@ pub(super) fn consumers(
         } else if per_second >= WORKING_RATE {
             parked.stalled = summary.map_or(0, |one| one.unread.min(one.parked));
         }
+        let rate = rates.iter().find(|one| one.0.as_ref() == Some(name));
         ConsumerStatus {
             name: list.names.shown(name).to_owned(),
             stored_name: (list.names.shown(name) != name).then(|| name.clone()),
@@ -143,6 +150,8 @@ pub(super) fn consumers(
             per_second,
             delay: Duration::ZERO,
             backlog: None,
+            job_queue: None,
+            seconds_each: rate.map(|&(_, handled, _, ms)| ms as f64 / 1000.0 / handled as f64),
             delay_at_broker: Duration::ZERO,
             absence: None,
             parked,

@@ -53,15 +53,6 @@ impl Status {
         self.running = running;
     }
 
-    /// The remedy for waiting messages of a consumer whose calls take long.
-    pub(super) fn more_concurrency(&self, consumer: &str) -> Option<String> {
-        let mut own = self.running.iter().filter(|one| one.consumer == consumer);
-        let call = own.find_map(|one| one.call.as_ref())?;
-        Some(format!(
-            "increase the `concurrency` of the call {call}, or start more instances"
-        ))
-    }
-
     pub(super) async fn read_rate_queues(
         &mut self,
         store: &dyn Driver,

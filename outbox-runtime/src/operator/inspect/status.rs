@@ -8,6 +8,7 @@ use uuid::Uuid;
 use super::consumers::{ConsumerStatus, HandlerState, ParkedCounts, consumers, parked_of, rate_of};
 use super::{Pause, RateQueue, ReaderStatus, RunningMessage, SubscriberStatus};
 use crate::broker::Subscription;
+use crate::operator::dead_letters::FinalCause;
 use crate::operator::external_calls::UnsettledCall;
 use crate::operator::incidents::Incident;
 use crate::saga::counts::SagaCount;
@@ -20,6 +21,7 @@ use crate::unit_of_work::Outbox;
 const MAX_BACKLOG: u32 = 10_000;
 /// The number of failed attempts from which a message counts as failing.
 const FAILING: u32 = 3;
+const READING: &str = "reading the status";
 
 /// The state of a service, from [`Outbox::status`].
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -58,6 +60,10 @@ pub struct Status {
     /// The calls whose messages wait for a rate limit, ordered by name.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub rate_queues: Vec<RateQueue>,
+    /// The causes of the final failures of the last 24 hours, the most frequent first. They are no
+    /// [findings](Self::findings), because they need no operator.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub final_failures: Vec<FinalCause>,
     /// The running sagas, by name.
     pub sagas: Vec<SagaCount>,
     /// The [schedules](crate::schedules) that are overdue or invalid. A stopped one counts while a handler for its event
@@ -165,13 +171,16 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// Cancel safe. Its only write is one transaction, which stores an [incident](crate::incidents) of reused ids.
     pub async fn status(&self) -> Result<Status, Error> {
-        self.inner.status().await
+        let mut status = self.inner.status().await?;
+        let mut connection = self.inner.connection().await?;
+        let jobs = status.read_jobs(&*self.inner.store, &mut *connection).await;
+        jobs.map(|()| status).map_err(Error::database(READING))
     }
 }
 
 impl Service {
+    /// Leaves out the queues and the final failures of jobs. No metric needs them, and each instance samples the status.
     pub(crate) async fn status(&self) -> Result<Status, Error> {
-        const READING: &str = "reading the status";
         let mut connection = self.connection().await?;
         let status = self.read_status(&mut *connection).await;
         let mut status = status.map_err(Error::database(READING))?;
@@ -245,18 +254,16 @@ impl Service {
             },
             running: Vec::new(),
             rate_queues: Vec::new(),
+            final_failures: Vec::new(),
             sagas: sagas.into_iter().map(SagaCount::new).collect(),
             overdue_schedules: overdue_schedules.len() as u64,
             stopped_schedules: overdue_schedules.into_iter().flatten().collect(),
             incidents: Vec::new(),
         };
         let running = store.running_messages(connection).await?;
-        status
-            .read_delays(store, connection, &list, &running)
-            .await?;
-        status
-            .read_backlogs(store, connection, &list, &rates)
-            .await?;
+        let delays = status.read_delays(store, connection, &list, &running);
+        delays.await?;
+        status.read_backlogs(store, connection, &list).await?;
         status.read_rate_queues(store, connection, &list).await?;
         status.add_running(running, &list);
         Ok(status)

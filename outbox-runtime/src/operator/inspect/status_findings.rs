@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use super::text::{command, duration, option};
+use super::text::{self, command, duration, option};
 use super::{ConsumerStatus, Finding, HandlerState, ParkedCounts, ReaderStatus, Status};
 use crate::store::Role;
 
@@ -122,8 +122,8 @@ impl Status {
             self.command("messages causes")
         } else if is_degraded && consumer.per_second == 0.0 {
             "solve the problems of the instances".to_owned()
-        } else if let Some(remedy) = self.more_concurrency(&consumer.name) {
-            remedy
+        } else if let Some(queue) = &consumer.job_queue {
+            queue.remedy()
         } else {
             "if the delay does not fall, start more instances or speed up the handlers".to_owned()
         };
@@ -135,7 +135,9 @@ impl Status {
                       instances or speed up the handlers"
                 .to_owned();
         }
-        if let Some(backlog) = &consumer.backlog {
+        if let Some(queue) = &consumer.job_queue {
+            problem = format!("{problem}; {queue}");
+        } else if let Some(backlog) = &consumer.backlog {
             problem = format!("{problem}; it is {backlog}");
         }
         Finding::critical("late_consumer", problem, remedy)
@@ -279,10 +281,10 @@ impl Status {
             ParkedCounts { dead: 1.., .. } => ("dead_letters", parked.dead, "are dead"),
             ParkedCounts { failing: 1.., .. } => ("failing", parked.failing, "fail repeatedly"),
             ParkedCounts { stalled: 1.., .. } => {
-                if let Some(remedy) = self.more_concurrency(whose) {
-                    let messages = count(parked.stalled);
-                    let problem = format!("{whose}: {messages} message(s) wait behind long calls");
-                    return Some(Finding::warning("stalled", problem, remedy));
+                let consumer = self.consumers.iter().find(|one| one.name == whose);
+                if let Some(queue) = consumer.and_then(|one| one.job_queue.as_ref()) {
+                    let problem = format!("{whose}: {queue}");
+                    return Some(Finding::warning("stalled", problem, queue.remedy()));
                 }
                 ("stalled", parked.stalled, "wait for an instance")
             }
@@ -302,8 +304,5 @@ impl Status {
 }
 
 fn count(number: u64) -> String {
-    match number {
-        Status::MAX_COUNTED.. => format!("{number}+"),
-        _ => number.to_string(),
-    }
+    text::count(number, Status::MAX_COUNTED)
 }

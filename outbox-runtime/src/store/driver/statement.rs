@@ -53,7 +53,7 @@ statements! {
     flow_receipts flow_subscriptions other_outboxes parked_cause_ids parked_headers payload_page recurring_headers recurring_payloads
     recurring_samples republish_copy republish_find republish_range server_info service_name status_instances
     status_rates status_shards tenancy_read tenancy_store tenant_plain_keys tenant_rows tenant_schedules
-    service_used waiting_samples
+    service_used status_job_queue status_job_time waiting_samples
     // log/sql/
     backlog event_last_id inbox_missing inbox_times incident_close incident_open incident_read incident_see
     log_doubtful log_rewind log_state log_trimmed subscribers_end subscribers_read subscribers_record
@@ -65,7 +65,7 @@ statements! {
     audit_calls audit_runs audit_subjects count_rows note_add now park_events parked_attempts parked_candidates
     parked_cause_times parked_content parked_errors parked_gone_lanes parked_lanes parked_list parked_next_cause
     parked_notes parked_of_event parked_published parked_remove_lanes parked_summary parked_wait recent_names
-    failure_add failure_final failure_read failure_remove parked_finish
+    failure_add failure_final failure_read failure_recent failure_remove parked_finish
     #[cfg(feature = "metrics")] parked_oldest_dead
     // upkeep/sql/
     broker_forget broker_read broker_relays broker_store format_1_causes format_1_leases format_1_set_causes

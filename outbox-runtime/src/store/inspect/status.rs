@@ -1,8 +1,10 @@
+use std::time::Duration;
+
 use uuid::Uuid;
 
 use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::upkeep::migration::creating_sql;
-use crate::store::{MigrationStore, Names, Session, SqlResult, Store};
+use crate::store::{MigrationStore, Names, Session, SqlResult, Store, delay_millis};
 
 /// A lease: owner, role, process, health, milliseconds until it ends, and the number of its partitions.
 pub(crate) type InstanceRow = (Uuid, String, String, String, i64, i64);
@@ -126,6 +128,22 @@ impl Store {
     /// The messages that were recently published and handled.
     pub(crate) async fn rates(&self, connection: &mut dyn Session) -> SqlResult<Vec<RateRow>> {
         self.sql.status_rates.query().all(connection).await
+    }
+
+    /// Returns the busiest call of a consumer, its running requests, the due messages up to `most`, and the milliseconds
+    /// that a request usually takes. `longest` is the time for which the oldest request has been running.
+    pub(crate) async fn job_queue(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+        most: u32,
+        longest: Duration,
+    ) -> SqlResult<(Option<String>, i64, i64, Option<i64>)> {
+        let queue = self.sql.status_job_queue.query().bind(consumer).bind(most);
+        let (call, running, due): (Option<String>, _, _) = queue.one(connection).await?;
+        let time = self.sql.status_job_time.query().bind(&call);
+        let millis = time.bind(delay_millis(longest)).one(connection).await?;
+        Ok((call, running, due, millis))
     }
 
     /// Checks the server's settings, and the privileges on those `objects` that exist.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::store::driver::row::{FromRow, RowReader};
@@ -62,6 +63,19 @@ impl Store {
             return Ok(Vec::new());
         }
         let query = self.sql.failure_final.query().bind(ids);
+        query.all(connection).await
+    }
+
+    /// The final failures of the last 24 hours, the newest first: id, stored name of the consumer, time and error.
+    pub(crate) async fn recent_final_failures(
+        &self,
+        connection: &mut dyn Session,
+        most: u32,
+    ) -> SqlResult<Vec<(i64, String, OffsetDateTime, String)>> {
+        if !self.has_failures(connection).await? {
+            return Ok(Vec::new());
+        }
+        let query = self.sql.failure_recent.query().bind(most);
         query.all(connection).await
     }
 

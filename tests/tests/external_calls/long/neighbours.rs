@@ -45,6 +45,7 @@ mod handlers {
         a_handler_is_not_late_within_the_timeout_that_it_has_set,
         a_second_worker_takes_over_beside_long_handlers,
         only_other_consumers_are_late_behind_a_job,
+        jobs_behind_long_handlers_wait_for_a_slot,
         the_next_worker_takes_over_while_a_shutdown_waits_for_a_job,
     );
 }
@@ -308,6 +309,25 @@ async fn calls_behind_a_long_one_name_its_concurrency<DB: TestDatabase>(fixture:
     assert!(
         findings.iter().all(|one| one.remedy.contains(remedy)),
         "{findings:#?}"
+    );
+}
+
+async fn jobs_behind_long_handlers_wait_for_a_slot<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let jobs = Jobs::new();
+    let _gate = jobs.gate.write().await;
+    let _app = start(&fixture, &["long.import"], &jobs).await;
+    for _ in 0..20 {
+        raise(&fixture.outbox, Wanted {}).await;
+    }
+    let queue = async || {
+        let queue = status(&fixture).await.0.consumers.remove(0).job_queue?;
+        let jobs = queue.running + queue.waiting;
+        Some((queue.call, jobs, queue.catches_up_in))
+    };
+    eventually!(
+        queue().await == Some((None, 20, None)),
+        "{:#?}",
+        status(&fixture).await
     );
 }
 

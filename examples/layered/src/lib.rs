@@ -6,4 +6,6 @@ pub mod domain;
 pub mod import;
 pub mod jobs;
 pub mod recipes;
+pub mod storage;
+pub mod unique;
 pub mod web;

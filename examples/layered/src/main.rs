@@ -1,9 +1,11 @@
 use std::env::var;
+use std::sync::Arc;
 
 use actix_web::HttpServer;
 use actix_web::web::Data;
 use anyhow::{Context, bail};
 use layered::jobs::{Mailer, move_jobs};
+use layered::storage::{Folder, Storage};
 use outbox_runtime::prelude::*;
 use sqlx::PgPool;
 
@@ -35,11 +37,14 @@ async fn main() -> anyhow::Result<()> {
             .configure(layered::web::routes)
     };
     let server = HttpServer::new(web).bind(var("WEB").unwrap_or("127.0.0.1:3000".into()))?;
+    std::fs::create_dir_all("files")?;
+    let storage: Storage = Arc::new(Folder("files".into()));
     // ANCHOR: app
     let server = tokio::spawn(server.run());
     if has_worker {
         let app = App::new(outbox.clone()).database_broker();
-        app.state(Mailer).state(pool).run().await?; // until Ctrl-C or SIGTERM
+        let app = app.state(Mailer).state(storage).state(pool);
+        app.run().await?; // until Ctrl-C or SIGTERM
     }
     server.await??;
     // ANCHOR_END: app

@@ -1,4 +1,4 @@
-//! What job queues offer as options: unique jobs, jobs in steps, and batches.
+//! What job queues offer as options: debounced jobs, jobs in steps, and batches.
 
 // ANCHOR: imports
 use std::time::Duration;
@@ -8,11 +8,11 @@ use outbox_runtime::prelude::*;
 use sqlx::Postgres;
 // ANCHOR_END: imports
 
-// Enqueue unless it is waiting.
+// A debounce. It merges only the changes within its delay; `unique.rs` also merges those in a backlog.
 
 /// The key decides which jobs are the same. Schedule it only with `reschedule_after`, because `raise` refuses a key that
 /// was used before. Each call postpones the waiting job: it runs when the member's points have not changed for the delay.
-// ANCHOR: unique
+// ANCHOR: debounce
 #[domain_event(version = 1, name = "RankingOutdated", key = "{member}")]
 pub struct RankingOutdated {
     pub member: i64,
@@ -41,7 +41,7 @@ async fn rank(event: Envelope<RankingOutdated>, uow: &mut UnitOfWork<'_, Postgre
         .await?;
     Ok(())
 }
-// ANCHOR_END: unique
+// ANCHOR_END: debounce
 
 // A chain of steps. A deployment repeats at most one of them.
 

@@ -1,3 +1,4 @@
+use std::sync::Arc;
 use std::time::Duration;
 
 use actix_web::test::{TestRequest, call_service, init_service};
@@ -6,6 +7,7 @@ use anyhow::Result;
 use layered::application::Members;
 use layered::domain::{Member, PointsAwarded};
 use layered::jobs::{Mailer, SignedUp, TrialEnded, move_jobs, sign_up};
+use layered::storage::{Folder, Storage};
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::TestApp;
 use sqlx::{ConnectOptions, PgPool, Postgres};
@@ -14,6 +16,7 @@ const DAY: Duration = Duration::from_secs(24 * 3600);
 
 async fn start(pool: &PgPool) -> Result<TestApp<Postgres>> {
     let app = App::new(Outbox::new("club", pool.clone())).state(Mailer);
+    let app = app.state::<Storage>(Arc::new(Folder("unused".into())));
     Ok(TestApp::start(app.state(pool.clone())).await?)
 }
 

@@ -6,6 +6,7 @@ use anyhow::Result;
 use layered::import::{ImportWanted, start_import};
 use layered::jobs::Mailer;
 use layered::recipes::*;
+use layered::storage::{Folder, Storage};
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
@@ -60,6 +61,7 @@ async fn start(pool: &PgPool) -> Result<TestApp<Postgres>> {
     let app = App::new(Outbox::new("club", pool.clone()))
         .consumer_options(ConsumerOptions::new().retry(RetryPolicy::new().max_attempts(3)))
         .state(Mailer)
+        .state::<Storage>(Arc::new(Folder("unused".into())))
         .state(pool.clone())
         .state(old_pool.connect_lazy(pool.connect_options().to_url_lossy().as_str())?)
         .state(Arc::new(AtomicU32::new(0)));
@@ -105,7 +107,7 @@ async fn an_import_ends_as_done_or_failed(pool: PgPool) -> Result<()> {
 }
 
 #[sqlx::test]
-async fn a_waiting_job_is_replaced_and_one_that_has_run_is_enqueued_again(
+async fn a_debounced_job_is_replaced_and_one_that_has_run_is_enqueued_again(
     pool: PgPool,
 ) -> Result<()> {
     let app = start(&pool).await?;

@@ -1,0 +1,4 @@
+//! The jobs that upload files. A fake store lets a test hold or fail each upload.
+
+mod fake;
+mod unique;

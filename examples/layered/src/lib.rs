@@ -3,6 +3,8 @@
 pub mod adapter;
 pub mod application;
 pub mod domain;
+pub mod export;
+pub mod export_page;
 pub mod import;
 pub mod jobs;
 pub mod recipes;

@@ -14,6 +14,7 @@ use crate::jobs;
 pub fn routes(config: &mut ServiceConfig) {
     config.route("/members", post().to(sign_up));
     config.route("/members/{id}/bonus", post().to(bonus));
+    crate::export_page::routes(config);
 }
 
 async fn sign_up(outbox: Data<Outbox<Postgres>>, http: HttpRequest) -> Result<Json<i64>> {
@@ -21,7 +22,7 @@ async fn sign_up(outbox: Data<Outbox<Postgres>>, http: HttpRequest) -> Result<Js
     member.map(Json).map_err(response)
 }
 
-fn authenticated_user(http: &HttpRequest) -> Result<&str> {
+pub(crate) fn authenticated_user(http: &HttpRequest) -> Result<&str> {
     header(http, "X-User").ok_or(ErrorUnauthorized("sign in"))
 }
 
@@ -44,7 +45,7 @@ async fn bonus(
     award.await.map(Json).map_err(response)
 }
 
-fn header<'a>(http: &'a HttpRequest, name: &str) -> Option<&'a str> {
+pub(crate) fn header<'a>(http: &'a HttpRequest, name: &str) -> Option<&'a str> {
     http.headers().get(name)?.to_str().ok()
 }
 
@@ -54,7 +55,7 @@ fn context(http: &HttpRequest) -> MessageContext {
     with_id.filter(|it| it.check().is_ok()).unwrap_or(traced)
 }
 
-fn response(error: anyhow::Error) -> actix_web::Error {
+pub(crate) fn response(error: anyhow::Error) -> actix_web::Error {
     let status = error.downcast_ref().map_or(500, Error::http_status);
     let status = StatusCode::from_u16(status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
     if status.is_server_error() {

@@ -1,4 +1,5 @@
 //! The jobs that upload files. A fake store lets a test hold or fail each upload.
 
+mod export;
 mod fake;
 mod unique;

@@ -1,6 +1,6 @@
 CREATE TABLE imports (
-    id     bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
-    status text   NOT NULL DEFAULT 'waiting' -- then running, and done or failed
+    id  bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    job text -- the handle of its job
 );
 
 CREATE TABLE imported_products (

@@ -22,8 +22,9 @@ pub mod import {
     use std::path::PathBuf;
 
     use anyhow::Result;
+    use outbox_runtime::jobs::{JobHandle, JobState};
     use outbox_runtime::prelude::*;
-    use sqlx::{PgExecutor, PgPool, Postgres};
+    use sqlx::Postgres;
 
     #[domain_event(version = 1, name = "shop.import-requested")]
     pub struct ImportRequested {
@@ -31,7 +32,7 @@ pub mod import {
         pub supplier_id: i64,
     }
 
-    /// Returns the id under which the user finds the status.
+    /// Returns the id under which the user finds the state.
     pub async fn start_import(outbox: &Outbox<Postgres>, supplier_id: i64) -> Result<i64> {
         let mut uow = outbox.begin(MessageContext::new()).await?;
         let insert = sqlx::query_scalar("INSERT INTO imports DEFAULT VALUES RETURNING id");
@@ -40,16 +41,19 @@ pub mod import {
             import_id,
             supplier_id,
         })?;
+        let job = uow.job_for("import")?.to_string();
+        let update = sqlx::query("UPDATE imports SET job = $2 WHERE id = $1");
+        let update = update.bind(import_id).bind(job);
+        update.execute(uow.connection().await?).await?;
         uow.commit().await?;
         Ok(import_id)
     }
 
-    /// A finished import keeps its status, even if a cancelled attempt writes late.
-    async fn set_status(db: impl PgExecutor<'_>, id: i64, status: &str) -> sqlx::Result<()> {
-        let sql = "UPDATE imports SET status = $2
-                   WHERE id = $1 AND status IN ('waiting', 'running')";
-        sqlx::query(sql).bind(id).bind(status).execute(db).await?;
-        Ok(())
+    pub async fn import_state(outbox: &Outbox<Postgres>, import_id: i64) -> Result<JobState> {
+        let query = sqlx::query_scalar("SELECT job FROM imports WHERE id = $1");
+        let job: String = query.bind(import_id).fetch_one(outbox.pool()).await?;
+        let job: JobHandle = job.parse()?;
+        Ok(outbox.job_statuses([&job]).await?[0].state)
     }
     // ANCHOR_END: enqueue
 
@@ -62,11 +66,8 @@ pub mod import {
     )]
     async fn download(
         event: &ImportRequested,
-        State(pool): State<PgPool>,
         State(catalogs): State<Catalogs>,
     ) -> Result<Vec<String>, CallError> {
-        let started = set_status(&pool, event.import_id, "running").await;
-        started.map_err(CallError::not_sent)?;
         catalogs.fetch(event.supplier_id).await // takes minutes
     }
 
@@ -91,7 +92,7 @@ pub mod import {
     // ANCHOR: store
     #[idempotent_handler(
         consumer = "import",
-        key = "{event.import_id}",
+        key = "{message_id}",
         after = download,
         final_failure = import_failed
     )]
@@ -105,7 +106,6 @@ pub mod import {
             .bind(names)
             .execute(uow.connection().await?)
             .await?;
-        set_status(uow.connection().await?, event.import_id, "done").await?;
         Ok(())
     }
     // ANCHOR_END: store
@@ -120,12 +120,6 @@ pub mod import {
         let import_id = event.import_id;
         ImportFailed { import_id }
     }
-
-    #[idempotent_handler(consumer = "import.failed", key = "{event.import_id}")]
-    async fn mark_failed(event: &ImportFailed, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
-        set_status(uow.connection().await?, event.import_id, "failed").await?;
-        Ok(())
-    }
     // ANCHOR_END: failure
 }
 
@@ -134,12 +128,11 @@ use outbox_runtime::backoff::Backoff;
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::retry::RetryPolicy;
 
-fn with_imports(app: App<sqlx::Postgres>, outbox: &db::Outbox) -> App<sqlx::Postgres> {
+fn with_imports(app: App<sqlx::Postgres>) -> App<sqlx::Postgres> {
     let backoff = Backoff::new(Duration::from_secs(60), Duration::from_secs(600));
     let three_attempts = RetryPolicy::new().max_attempts(3).backoff(backoff);
     let options = ConsumerOptions::default().retry_of("import", three_attempts);
     app.consumer_options(options)
-        .state(outbox.pool().clone())
         .state(import::Catalogs("catalogs".into()))
 }
 // ANCHOR_END: app
@@ -147,15 +140,16 @@ fn with_imports(app: App<sqlx::Postgres>, outbox: &db::Outbox) -> App<sqlx::Post
 pub fn app(outbox: &db::Outbox) -> anyhow::Result<App<sqlx::Postgres>> {
     let app = App::new(outbox.clone());
     // ANCHOR: use_it
-    Ok(with_imports(app, outbox))
+    Ok(with_imports(app))
     // ANCHOR_END: use_it
 }
 
 /// Lines with the word ANCHOR are not copied to the page. The reader's `#[sqlx::test]` runs the migration.
 mod test_of_the_page {
     // ANCHOR: test
+    use outbox_runtime::jobs::JobState;
     use outbox_runtime::testing::TestApp;
-    use shop::import::{Catalogs, ImportRequested, start_import};
+    use shop::import::{Catalogs, ImportRequested, import_state, start_import};
     use sqlx::PgPool;
 
     #[ignore = "needs PostgreSQL"] // outside of the ANCHOR
@@ -168,15 +162,14 @@ mod test_of_the_page {
         let app = shop::app(&outbox)?.state(Catalogs(folder.path().into()));
         let app = TestApp::start(app).await?;
 
-        start_import(&outbox, 1).await?;
-        start_import(&outbox, 2).await?; // has no file, so each attempt fails
+        let first = start_import(&outbox, 1).await?;
+        let second = start_import(&outbox, 2).await?; // has no file, so each attempt fails
         app.handle_all().await?;
         app.deliver(&app.published::<ImportRequested>()?[0]).await?; // a duplicate
         app.handle_all().await?;
 
-        let query = sqlx::query_scalar("SELECT status FROM imports ORDER BY id");
-        let statuses: Vec<String> = query.fetch_all(&pool).await?;
-        assert_eq!(statuses, ["done", "failed"]);
+        assert_eq!(import_state(&outbox, first).await?, JobState::Done);
+        assert_eq!(import_state(&outbox, second).await?, JobState::Failed);
         let query = sqlx::query_scalar("SELECT name FROM imported_products ORDER BY name");
         let names: Vec<String> = query.fetch_all(&pool).await?;
         assert_eq!(names, ["lamp", "table"]);
@@ -192,7 +185,7 @@ mod claims_of_the_page {
     use sqlx::{PgPool, Postgres};
     use tempfile::TempDir;
 
-    use super::import::{Catalogs, ImportFailed, ImportRequested, start_import};
+    use super::import::{Catalogs, ImportFailed, ImportRequested, import_state, start_import};
     use super::*;
 
     /// Supplier 1 has a catalog, 2 has none, and 3 has one that is not text.
@@ -207,8 +200,12 @@ mod claims_of_the_page {
     }
 
     async fn statuses(outbox: &db::Outbox) -> Result<Vec<String>> {
-        let query = sqlx::query_scalar("SELECT status FROM imports ORDER BY id");
-        Ok(query.fetch_all(outbox.pool()).await?)
+        let query = sqlx::query_scalar("SELECT id FROM imports ORDER BY id");
+        let mut states = Vec::new();
+        for id in query.fetch_all(outbox.pool()).await? {
+            states.push(import_state(outbox, id).await?.to_string());
+        }
+        Ok(states)
     }
 
     #[ignore = "needs PostgreSQL"]
@@ -252,7 +249,7 @@ mod claims_of_the_page {
         start_import(&outbox, 1).await?;
         assert!(app.handle_all().await.is_err());
         assert_eq!(outbox.dead_letters().count(&ParkedFilter::new()).await?, 1);
-        assert_eq!(statuses(&outbox).await?, ["running"]);
+        assert_eq!(statuses(&outbox).await?, ["failed"]);
         assert_eq!(app.published::<ImportFailed>()?.len(), 0);
         Ok(())
     }
@@ -265,7 +262,8 @@ mod claims_of_the_page {
         let app = TestApp::start(app.consumer_options(options)).await?;
         start_import(&outbox, 2).await?;
         assert!(app.handle_all().await.is_err());
-        assert_eq!(statuses(&outbox).await?, ["running"]);
+        let state = &statuses(&outbox).await?[0];
+        assert!(state == "retrying" || state == "running", "{state}");
         Ok(())
     }
 

@@ -79,10 +79,7 @@ impl Store {
         lookup: EventLookup<'_>,
     ) -> SqlResult<Vec<i64>> {
         let conditions = lookup.conditions;
-        let query = self
-            .sql
-            .event_ids
-            .query()
+        let query = (self.sql.event_ids.query())
             .bind(lookup.source.name())
             .bind(lookup.is_scheduled)
             .bind(lookup.above)

@@ -44,14 +44,13 @@ impl Service {
             return Ok(None);
         };
         let content = store_read!(self, READING, event_content(&found.0))?;
-        Ok(
-            content.map(|(schema_version, headers, payload)| EventDetails {
-                summary: EventSummary::new(found),
-                schema_version,
-                headers,
-                payload,
-            }),
-        )
+        let details = |(schema_version, headers, payload)| EventDetails {
+            summary: EventSummary::new(found),
+            schema_version,
+            headers,
+            payload,
+        };
+        Ok(content.map(details))
     }
 
     async fn find_event(&self, id: MessageRef) -> Result<Option<(FlowEvent, PublishState)>, Error> {
@@ -71,10 +70,8 @@ impl Service {
         };
         let mut found = search.run(self).await?;
         if let MessageRef::Number(position) = id {
-            return Ok(found
-                .events
-                .pop()
-                .filter(|(event, _)| event.position == position));
+            let newest = found.events.pop();
+            return Ok(newest.filter(|(event, _)| event.position == position));
         }
         if found.events.is_empty()
             && found.is_partial

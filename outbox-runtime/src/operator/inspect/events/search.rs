@@ -154,12 +154,9 @@ impl<'a> EventSearch<'a> {
 
 impl FoundEvents {
     /// Ends a search that has not filled its page.
-    fn end_at(self, next: Option<i64>) -> Self {
-        Self {
-            next,
-            is_partial: next.is_some(),
-            ..self
-        }
+    fn end_at(mut self, next: Option<i64>) -> Self {
+        (self.next, self.is_partial) = (next, next.is_some());
+        self
     }
 }
 

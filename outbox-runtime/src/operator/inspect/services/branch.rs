@@ -28,20 +28,15 @@ impl<'a> Branch<'a> {
     ) -> Result<Option<Self>, ServiceError> {
         let (mut events, mut is_large) = (Vec::new(), false);
         for database in databases {
-            let found = database
-                .read(|reader| reader.correlated_events(correlation_id))
-                .await?;
+            let found = database.read(|reader| reader.correlated_events(correlation_id));
+            let found = found.await?;
             is_large |= found.len() > MAX_EVENTS;
             events.extend(found);
         }
-        let (own, others): (Vec<_>, Vec<_>) = events
-            .iter()
-            .partition(|event| event.aggregate_id.as_deref() == Some(aggregate_id));
-        let has_sibling = |own: &&FlowEvent| {
-            others
-                .iter()
-                .any(|other| other.aggregate_type == own.aggregate_type)
-        };
+        let is_own = |event: &&FlowEvent| event.aggregate_id.as_deref() == Some(aggregate_id);
+        let (own, others): (Vec<_>, Vec<_>) = events.iter().partition(is_own);
+        let types = BTreeSet::from_iter(others.iter().map(|other| &other.aggregate_type));
+        let has_sibling = |own: &&FlowEvent| types.contains(&own.aggregate_type);
         if !is_large && !own.iter().any(has_sibling) {
             return Ok(None);
         }
@@ -53,10 +48,8 @@ impl<'a> Branch<'a> {
             above: BTreeSet::new(),
             is_truncated: false,
         };
-        let own = branch
-            .query(databases, Some(aggregate_id), &[], &[])
-            .await?;
-        let own = branch.add(own);
+        let own = branch.query(databases, Some(aggregate_id), &[], &[]).await;
+        let own = branch.add(own?);
         if own.is_empty() {
             return Ok(None);
         }
@@ -92,11 +85,8 @@ impl<'a> Branch<'a> {
     async fn add_causes(&mut self, databases: &[&'a Database]) -> Result<(), ServiceError> {
         let mut types = BTreeSet::new();
         loop {
-            let causes = self
-                .events
-                .values()
-                .flatten()
-                .filter_map(|event| event.causation_id.as_ref()?.parse().ok());
+            let events = self.events.values().flatten();
+            let causes = events.filter_map(|event| event.causation_id.as_ref()?.parse().ok());
             let missing: Vec<MessageId> = causes
                 .filter(|id| !self.below.contains(id) && self.above.insert(*id))
                 .collect();
@@ -113,14 +103,11 @@ impl<'a> Branch<'a> {
     }
 
     /// Adds the events that are new, and returns their ids.
-    fn add(&mut self, found: Vec<(&'a str, FlowEvent)>) -> Vec<MessageId> {
+    fn add(&mut self, mut found: Vec<(&'a str, FlowEvent)>) -> Vec<MessageId> {
         let is_new = |id| !self.below.contains(&id) && !self.above.contains(&id);
-        let new: Vec<_> = found
-            .into_iter()
-            .filter(|(_, event)| is_new(event.message_id))
-            .collect();
-        let ids = new.iter().map(|(_, event)| event.message_id).collect();
-        for (service, event) in new {
+        found.retain(|(_, event)| is_new(event.message_id));
+        let ids = found.iter().map(|(_, event)| event.message_id).collect();
+        for (service, event) in found {
             self.events.entry(service).or_default().push(event);
         }
         ids
@@ -138,12 +125,8 @@ impl<'a> Branch<'a> {
             let events = database.read(|reader| {
                 reader.branch_events(self.correlation_id, aggregate_id, causes, ids)
             });
-            found.extend(
-                events
-                    .await?
-                    .into_iter()
-                    .map(|event| (database.name.as_str(), event)),
-            );
+            let service = database.name.as_str();
+            found.extend(events.await?.into_iter().map(|event| (service, event)));
         }
         Ok(found)
     }

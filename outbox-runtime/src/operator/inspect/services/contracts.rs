@@ -105,25 +105,18 @@ impl Services {
         let (mut check, mut scan) = (ContractCheck::default(), Scan::default());
         // Due events move from the schedule to the outbox, and from there to parked messages. In this order, an event
         // that moves during the check is not missed.
-        (check.scheduled, _) = scan
-            .table(&program, own, &list, Table::Scheduled, u64::MAX)
-            .await?;
-        let (recurring, _) = scan
-            .table(&program, own, &list, Table::Recurring, u64::MAX)
-            .await?;
+        let mut read_table =
+            async |table, limit| scan.table(&program, own, &list, table, limit).await;
+        (check.scheduled, _) = read_table(Table::Scheduled, u64::MAX).await?;
+        let (recurring, _) = read_table(Table::Recurring, u64::MAX).await?;
         check.scheduled.decoded += recurring.decoded;
         check.scheduled.failed += recurring.failed;
         check.scheduled.skipped += recurring.skipped;
-        (check.stored, check.has_older) = scan
-            .table(&program, own, &list, Table::Stored, newest)
-            .await?;
-        (check.parked, _) = scan
-            .table(&program, own, &list, Table::Parked, u64::MAX)
-            .await?;
+        (check.stored, check.has_older) = read_table(Table::Stored, newest).await?;
+        (check.parked, _) = read_table(Table::Parked, u64::MAX).await?;
         for ((table, problem), (count, id, reason)) in &scan.problems {
-            check
-                .findings
-                .push(problem.finding(*table, *count, *id, reason));
+            let finding = problem.finding(*table, *count, *id, reason);
+            check.findings.push(finding);
         }
 
         let mut published = program.published(&scan.raised);
@@ -159,11 +152,9 @@ impl Scan {
         limit: u64,
     ) -> Result<(PayloadCounts, bool), ServiceError> {
         let (mut counts, mut before) = (PayloadCounts::default(), i64::MAX);
+        let name = table.as_str();
         loop {
-            let page = read(database, |reader| {
-                reader.payload_page(table.as_str(), before)
-            })
-            .await?;
+            let page = read(database, |reader| reader.payload_page(name, before)).await?;
             if page.is_empty() {
                 return Ok((counts, false));
             }
@@ -220,10 +211,8 @@ impl ContractCheck {
             let ranges: Vec<_> = handlers.iter().map(|one| one.key.versions).collect();
             for (_, version) in published.iter().filter(|(name, _)| name == event_type) {
                 self.compared += 1;
-                if ranges
-                    .iter()
-                    .any(|(from, to)| (from..=to).contains(&version))
-                {
+                let accepts = |(from, to): &(u32, u32)| (from..=to).contains(&version);
+                if ranges.iter().any(accepts) {
                     continue;
                 }
                 let accepted = ranges.iter().map(|(from, to)| format!("v{from} to v{to}"));

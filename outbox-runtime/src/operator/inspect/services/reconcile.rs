@@ -104,9 +104,8 @@ impl Services {
     ) -> Result<Reconciliation, ServiceError> {
         let (mut ranges, mut searched, mut total) = (Vec::new(), 0, 0);
         for producer in &self.databases {
-            let (first, last) = producer
-                .read(|reader| reader.ids_in_range(since, before))
-                .await?;
+            let range = producer.read(|reader| reader.ids_in_range(since, before));
+            let (first, last) = range.await?;
             let after = first.saturating_sub(1).max(0).min(last);
             total += last.abs_diff(after);
             ranges.push((producer, after, last));
@@ -117,9 +116,8 @@ impl Services {
             while after < last {
                 let up_to = after.saturating_add(MAX_SEARCHED).min(last);
                 let positions = producer.read(|reader| reader.published_positions()).await?;
-                let mut chunk = producer
-                    .read(|reader| reader.events_in_range((after, up_to), since, before))
-                    .await?;
+                let chunk = producer.read(|it| it.events_in_range((after, up_to), since, before));
+                let mut chunk = chunk.await?;
                 let end = chunk.last().map_or(up_to, |event| event.position);
                 chunk.retain(|event| event.republished_for.is_none());
                 if !chunk.is_empty() {
@@ -151,13 +149,9 @@ impl Services {
             inboxes.push(Inbox::read(database, &ids).await?);
         }
         for event in chunk {
-            let totals = by_type
-                .entry(event.event_type.clone())
-                .or_insert_with(|| EventTotals {
-                    service: producer.name.clone(),
-                    event_type: event.event_type.clone(),
-                    ..EventTotals::default()
-                });
+            let totals = by_type.entry(event.event_type.clone()).or_default();
+            totals.service.clone_from(&producer.name);
+            totals.event_type.clone_from(&event.event_type);
             let state = PublishState::of(event, positions);
             totals.committed += 1;
             match state {
@@ -181,10 +175,9 @@ impl Services {
 
 impl EventTotals {
     fn count(&mut self, event: &FlowEvent, delivery: &EventDelivery) {
-        let known = self
-            .consumers
-            .iter_mut()
-            .find(|one| one.service == delivery.service && one.consumer == delivery.consumer);
+        let mut all = self.consumers.iter_mut();
+        let known =
+            all.find(|it| it.service == delivery.service && it.consumer == delivery.consumer);
         if let Some(totals) = known {
             return totals.count(event, delivery);
         }

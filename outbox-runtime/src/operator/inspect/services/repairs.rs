@@ -42,11 +42,8 @@ impl Repair {
         if self.producer != self.service {
             options.push(option("--group", &self.group));
         }
-        options.extend(
-            self.event_types
-                .iter()
-                .map(|name| option("--event-type", name)),
-        );
+        let event_types = self.event_types.iter();
+        options.extend(event_types.map(|name| option("--event-type", name)));
         let (first, last) = (self.positions.start(), self.positions.end());
         options.push(format!("--from {first} --to {last} --dry-run"));
         command("republish", &[&self.consumer], &options.join(" "))

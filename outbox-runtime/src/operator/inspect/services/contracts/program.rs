@@ -65,27 +65,19 @@ impl<'a> Program<'a> {
             ignored,
         };
         for decoder in EventDecoder::all() {
-            program
-                .decoders
-                .entry(decoder.name)
-                .or_default()
-                .push(decoder);
+            let own = program.decoders.entry(decoder.name);
+            own.or_default().push(decoder);
         }
         for handler in HandlerRegistration::all() {
-            program
-                .handlers
-                .entry(handler.event_type)
-                .or_default()
-                .push(handler);
+            let own = program.handlers.entry(handler.event_type);
+            own.or_default().push(handler);
         }
         (!program.decoders.is_empty()).then_some(program)
     }
 
     /// The name of an event, if the program has a type for it.
     pub(super) fn name(&self, event_type: &str) -> Option<&'static str> {
-        self.decoders
-            .get_key_value(event_type)
-            .map(|(name, _)| *name)
+        Some(*self.decoders.get_key_value(event_type)?.0)
     }
 
     pub(super) fn skips(&self, row: &StoredPayload) -> bool {
@@ -134,21 +126,13 @@ impl<'a> Program<'a> {
             (problem, reason.to_owned())
         };
         let Some(decoders) = self.decoders.get(row.event_type.as_str()) else {
-            return Err(fail(
-                Kind::UnknownEvent,
-                "this program has no event of this name",
-            ));
+            let reason = "this program has no event of this name";
+            return Err(fail(Kind::UnknownEvent, reason));
         };
-        let decoders = || {
-            decoders
-                .iter()
-                .filter(|one| one.versions.contains(&version))
-        };
-        if decoders().next().is_none() {
-            return Err(fail(
-                Kind::UnknownVersion,
-                "this program has no type for this version",
-            ));
+        let decoders = decoders.iter().filter(|it| it.versions.contains(&version));
+        if decoders.clone().next().is_none() {
+            let reason = "this program has no type for this version";
+            return Err(fail(Kind::UnknownVersion, reason));
         }
         if let Some(consumer) = self.refusing_consumer(table, row, list) {
             let reason = format!("the consumer `{consumer}` does not accept this version");
@@ -161,7 +145,7 @@ impl<'a> Program<'a> {
         };
         let payload =
             str::from_utf8(payload).map_err(|_| fail(Kind::Undecodable, "invalid UTF-8"))?;
-        for decode in decoders().map(|one| one.decode) {
+        for decode in decoders.map(|one| one.decode) {
             let reason = match catch_unwind(|| decode(version, payload)) {
                 Ok(Ok(())) => continue,
                 Ok(Err(DecodeError::Payload { source, .. })) => source.to_string(),

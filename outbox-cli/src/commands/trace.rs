@@ -2,7 +2,8 @@ use anyhow::Result;
 use outbox_runtime::dead_letters::ParkedMessage;
 use outbox_runtime::inspect::text::{command, option, quote};
 use outbox_runtime::inspect::{
-    FoundBy, ProblemKind, PublishState, SearchLimit, Trace, TraceProblem, TraceStep, TracedSaga,
+    AggregateHistory, FoundBy, ProblemKind, PublishState, SearchLimit, Trace, TraceProblem,
+    TraceStep, TracedSaga,
 };
 use serde::Serialize;
 use time::{Date, UtcOffset};
@@ -49,6 +50,13 @@ impl Args {
 impl Report for Traced {
     fn write(&self, text: &mut Text) {
         let Self { trace, problems } = self;
+        let histories = shown_histories(trace);
+        for history in histories {
+            write_history(text, trace, history);
+        }
+        if !histories.is_empty() {
+            text.heading("One process in detail");
+        }
         write_origin(text, trace);
         let mut date = None;
         for step in &trace.steps {
@@ -68,10 +76,11 @@ impl Report for Traced {
                 text.line(format!("  {line}"));
             }
         }
-        if !trace.other_processes.is_empty() {
+        let others = Vec::from_iter(trace.processes_without_history());
+        if !others.is_empty() {
             text.heading("Other processes with this id, the newest first");
         }
-        for id in &trace.other_processes {
+        for id in others {
             text.line(format!("  {}", command("trace", &[id], "")));
         }
         if trace.is_truncated {
@@ -100,6 +109,30 @@ pub(super) fn write_search_limit(text: &mut Text, limit: &SearchLimit) {
     if let Some(sql) = &limit.create_index {
         text.line("An index covers all events, but each commit pays for it:");
         text.unwrapped(&format!("  {sql}"));
+    }
+}
+
+/// None if the process has all events of the only aggregate, so that they are not printed twice.
+fn shown_histories(trace: &Trace) -> &[AggregateHistory] {
+    let is_traced = |event: &TraceStep| trace.steps.iter().any(|step| step.id == event.id);
+    match &*trace.histories {
+        [only] if !only.may_lack_events && only.events.iter().all(is_traced) => &[],
+        all => all,
+    }
+}
+
+fn write_history(text: &mut Text, trace: &Trace, history: &AggregateHistory) {
+    let (title, count) = (history.title(), history.events.len());
+    text.heading(format!("{title}: {count} event(s), the oldest first"));
+    if history.may_lack_events {
+        text.line("Retention may have removed earlier events.");
+    }
+    let mut date = None;
+    for event in &history.events {
+        write_step(text, trace, event, &mut date);
+        if let Some(id) = &event.correlation_id {
+            text.line(format!("{:12}{}", "", command("trace", &[id], "")));
+        }
     }
 }
 

@@ -149,11 +149,11 @@ async fn a_trace_shows_timeouts_and_operators_as_causes<DB: TestDatabase>(fixtur
     assert_eq!(depths(&trace), json!([0, 1, 1, 2, 1, 2]));
     assert_fields(
         &trace,
-        "branch_of correlation_id found_by is_truncated other_processes problems sagas search_limits steps unreachable",
+        "branch_of correlation_id found_by histories is_truncated other_processes problems sagas search_limits steps unreachable",
     );
     assert_fields(
         &trace["steps"][0],
-        "aggregate_id aggregate_type at causation_id deliveries depth due_at event id is_late parked position republished_for service state",
+        "aggregate_id aggregate_type at causation_id correlation_id deliveries depth due_at event id is_late parked position republished_for service state",
     );
     assert_fields(
         &trace["steps"][0]["deliveries"][0],

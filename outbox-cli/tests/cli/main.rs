@@ -19,6 +19,7 @@ mod find;
 mod flags;
 mod flow;
 mod hints;
+mod history;
 mod input;
 mod job_queues;
 mod jobs;
@@ -33,6 +34,7 @@ mod pages;
 mod parcels;
 mod passwords;
 mod pause;
+mod progress;
 #[cfg(all(feature = "monitoring", feature = "nats"))]
 mod relay;
 mod released;

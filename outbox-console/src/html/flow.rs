@@ -9,7 +9,7 @@ use outbox_runtime::inspect::{
     DeliveryState, EventDelivery, ProblemKind, PublishState, Trace, TraceProblem, TraceStep, text,
 };
 
-use super::parts::{Tone, badge};
+use super::parts::{Tone, badge, with_code};
 use super::values::{consumer, event_link, message_link, short};
 
 /// The column of events that are in none of the outboxes.
@@ -56,7 +56,7 @@ fn marker(problem: Option<&TraceProblem>) -> Markup {
     }
 }
 
-fn origin(step: &TraceStep) -> &str {
+pub(super) fn origin(step: &TraceStep) -> &str {
     step.service.as_deref().unwrap_or(ELSEWHERE)
 }
 
@@ -134,23 +134,55 @@ impl Picture<'_> {
             div.node.event.stuck[is_stuck(problem)] {
                 (marker(problem))
                 span.service { (self.trace.shown_name(origin(step))) }
-                @let name = short(&step.input.to_string());
-                strong { @if step.state.is_some() { a href=(event_link(origin(step), step.position, step.id)) { (name) } } @else { (name) } }
+                strong { (event_name(step)) }
                 small {
                     time datetime=(text::time(step.at)) title=(text::time(step.at)) { "+" (text::duration(offset)) }
                     @if let Some((_, cause)) = cause { " · caused by " (short(&cause.input.to_string())) }
-                    @match (step.state, step.due_at) {
-                        (Some(PublishState::Published) | None, _) => {},
-                        (Some(PublishState::Scheduled), Some(at)) => { " · scheduled for " (text::time(at)) },
-                        _ => { " · not published" },
-                    }
-                    @for name in &step.republished_for { " · republished for " (name) }
+                    (publish_state(step))
                 }
-                @if let Some(message) = &step.parked {
-                    small { a href=(message_link(origin(step), message.id)) { (message.state.as_str()) ", message " (message.id) } }
-                }
+                (at_relay(step))
             }
         }
+    }
+}
+
+pub(super) fn event_name(step: &TraceStep) -> Markup {
+    let name = short(&step.input.to_string());
+    html! { @if step.state.is_some() { a href=(event_link(origin(step), step.position, step.id)) { (name) } } @else { (name) } }
+}
+
+/// What is unusual about the publication, to follow other facts.
+pub(super) fn publish_state(step: &TraceStep) -> Markup {
+    html! {
+        @match (step.state, step.due_at) {
+            (Some(PublishState::Published) | None, _) => {},
+            (Some(PublishState::Scheduled), Some(at)) => { " · scheduled for " (text::time(at)) },
+            _ => { " · not published" },
+        }
+        @for name in &step.republished_for { " · republished for " (name) }
+    }
+}
+
+pub(super) fn at_relay(step: &TraceStep) -> Markup {
+    html! {
+        @if let Some(message) = &step.parked {
+            small { a href=(message_link(origin(step), message.id)) { (message.state.as_str()) ", message " (message.id) } }
+        }
+    }
+}
+
+/// What became of an event at a consumer, and its external calls.
+pub(super) fn outcome(step: &TraceStep, delivery: &EventDelivery) -> Markup {
+    let state = with_code(&delivery.describe(step));
+    html! {
+        small {
+            @if let Some(message) = &delivery.parked {
+                a href=(message_link(&delivery.service, message.id)) { (state) }
+            } @else {
+                (state)
+            }
+        }
+        @for call in &delivery.calls { small { "call " (call.name) ": " (call.shown_state()) } }
     }
 }
 
@@ -169,14 +201,7 @@ fn delivery_node(
             (marker(problem))
             span.service { (trace.shown_name(&delivery.service)) }
             strong { (short(consumer(Some(&delivery.consumer)))) }
-            small {
-                @if let Some(message) = &delivery.parked {
-                    a href=(message_link(&delivery.service, message.id)) { (delivery.describe(step)) }
-                } @else {
-                    (delivery.describe(step))
-                }
-            }
-            @for call in &delivery.calls { small { "call " (call.name) ": " (call.shown_state()) } }
+            (outcome(step, delivery))
         }
     }
 }

@@ -2,6 +2,7 @@
 
 pub(crate) mod chart;
 pub(crate) mod flow;
+pub(crate) mod history;
 pub(crate) mod layout;
 pub(crate) mod parts;
 pub(crate) mod values;

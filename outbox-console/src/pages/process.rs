@@ -4,6 +4,7 @@ use outbox_runtime::inspect::{FoundBy, ProblemKind, Services, Trace, TraceProble
 use super::{message, sagas};
 use crate::failure::{Failure, Result};
 use crate::html::flow::{flow, is_tried_next};
+use crate::html::history::history;
 use crate::html::layout::View;
 use crate::html::parts::{self, Tone, card, notice, with_code};
 use crate::html::values::{process, short, time};
@@ -31,6 +32,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     let choices = [("", is_moving), ("on", true), ("off", false)];
     let (_, refreshes) = request.params.choice("refresh", choices)?;
     let sagas = (trace.sagas.iter()).map(|saga| (saga.service.as_str(), &saga.summary));
+    let others = Vec::from_iter(trace.processes_without_history());
     let body = html! {
         @for service in &trace.unreachable {
             (notice(Tone::Bad, html! { strong { "Incomplete without " (service.service) ": " } (with_code(&service.error)) }))
@@ -47,8 +49,9 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
             section.card { p.muted { (found_by(&trace)) "It began at " (time(first)) ". Correlation id: " (process(&trace.correlation_id)) } (flow(&trace, &problems)) }
         }
         @if !trace.sagas.is_empty() { (card("Sagas", sagas::summaries(sagas))) }
-        @if !trace.other_processes.is_empty() {
-            (card("Other processes of this aggregate", html! { ul { @for id in &trace.other_processes { li { (process(id)) } } } }))
+        @for one in &trace.histories { (history(&trace, one)) }
+        @if !others.is_empty() {
+            (card("Other processes of this aggregate", html! { ul { @for id in &others { li { (process(id)) } } } }))
         }
     };
     Ok(View {

@@ -8,6 +8,7 @@
 
 mod access;
 mod changes;
+mod history;
 mod jobs;
 mod local;
 mod mount;

@@ -6,9 +6,9 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::dead_letters::{Page, ParkedFilter, ParkedState};
-use super::inspect::{EventSearch, FoundEvents};
+use super::inspect::{EventSearch, FoundEvents, Jobs};
 use super::sagas::SagaDetails;
-use crate::domain::{Message, MessageId, Shard};
+use crate::domain::{Message, MessageId, Shard, Tenants};
 use crate::service::{Service, store_read};
 #[cfg(feature = "contracts")]
 use crate::store::inspect::payloads::StoredPayload;
@@ -168,8 +168,18 @@ impl Service {
         Ok(search.run(self).await?)
     }
 
-    pub(super) async fn event_row(&self, is_scheduled: bool, id: i64) -> Result<Option<FlowEvent>> {
-        Ok(read!(self, event_rows(is_scheduled, &[id]))?.pop())
+    pub(super) async fn event_rows(&self, scheduled: bool, ids: &[i64]) -> Result<Vec<FlowEvent>> {
+        read!(self, event_rows(scheduled, ids))
+    }
+
+    pub(super) async fn jobs(&self, ids: &[Uuid]) -> Result<Jobs> {
+        let running = read!(self, running_messages())?;
+        let lanes = read!(self, waiting_lanes(ids))?;
+        Ok(Jobs { running, lanes })
+    }
+
+    pub(super) async fn tenancy(&self) -> Result<Option<Tenants>> {
+        Ok(self.known_tenants(&mut *self.connection().await?).await?)
     }
 
     /// The id of an event that occurred near a time in Unix milliseconds.

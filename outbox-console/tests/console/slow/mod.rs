@@ -144,3 +144,22 @@ async fn chromium_shows_final_failures_and_waiting_jobs_as_text_and_on_a_phone()
         }
     }
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs Chromium"]
+async fn chromium_shows_the_history_of_an_aggregate_on_a_phone() {
+    let fixture = outbox_tests::sqlite().await;
+    let (_app, site) = crate::history::stage(&fixture).await;
+    let browser = Browser::start().await;
+    for (width, scheme) in [(1200, "light"), (360, "dark")] {
+        browser.emulate(width, scheme).await;
+        for video in [7, 8] {
+            let link = format!("process?id={video}&refresh=off");
+            browser.open(&site.url("viewer", &link)).await;
+            browser.wait_for(&format!("History of Video {video}")).await;
+            let shown = browser.eval("document.documentElement.scrollWidth").await;
+            assert_eq!(shown, width);
+            browser.screenshot(&format!("{scheme}-video-{video}")).await;
+        }
+    }
+}

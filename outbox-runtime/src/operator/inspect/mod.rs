@@ -38,10 +38,11 @@ pub use known_names::{KnownNames, NameKind};
 pub use pause::Pause;
 pub(super) use pause::{ignored_warning, older_releases};
 pub use readers::ReaderStatus;
+pub(super) use services::Jobs;
 pub use services::{
-    ConsumerTotals, DeliveryState, EventDelivery, EventTotals, FoundBy, MissingEvent, ProblemKind,
-    PublishState, Reconciliation, Repair, ServiceError, Services, Trace, TraceProblem, TraceStep,
-    TracedCall, TracedSaga, UnreachableService,
+    AggregateHistory, ConsumerTotals, DeliveryProgress, DeliveryState, EventDelivery, EventTotals,
+    FoundBy, MissingEvent, ProblemKind, PublishState, Reconciliation, Repair, ServiceError,
+    Services, Trace, TraceProblem, TraceStep, TracedCall, TracedSaga, UnreachableService,
 };
 #[cfg(feature = "contracts")]
 pub use services::{ContractCheck, ContractCheckError, PayloadCounts};

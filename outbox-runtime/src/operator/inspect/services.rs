@@ -1,8 +1,9 @@
 //! Follows events through the databases of several services.
 //!
 //! `delivery.rs` decides what became of an event at each consumer. `tracer.rs` uses that for one business process, and
-//! `reconcile.rs` for a time range. `locate.rs` finds the process of an id, `branch.rs` the part of one aggregate, and
-//! `problems.rs` where it is stuck. `contracts.rs` checks a release against the databases.
+//! `reconcile.rs` for a time range. `locate.rs` finds the process of an id, `branch.rs` the part of one aggregate,
+//! `progress.rs` what only takes long, and `problems.rs` where it is stuck. `other_processes.rs` adds the rest of an
+//! aggregate. `contracts.rs` checks a release against the databases.
 
 mod branch;
 #[cfg(feature = "contracts")]
@@ -12,6 +13,7 @@ mod delivery;
 mod locate;
 mod other_processes;
 mod problems;
+mod progress;
 mod reconcile;
 mod repairs;
 mod trace;
@@ -27,7 +29,10 @@ use self::database::Database;
 pub use self::database::ServiceError;
 pub use self::delivery::{DeliveryState, EventDelivery, PublishState, TracedCall};
 pub use self::locate::FoundBy;
+pub use self::other_processes::AggregateHistory;
 pub use self::problems::{ProblemKind, TraceProblem};
+pub use self::progress::DeliveryProgress;
+pub(crate) use self::progress::Jobs;
 pub use self::reconcile::{ConsumerTotals, EventTotals, MissingEvent, Reconciliation};
 pub use self::repairs::Repair;
 pub use self::trace::{Trace, TraceStep, TracedSaga};
@@ -99,10 +104,8 @@ impl Services {
 
     /// Adds a service without a connection, so that the results name it.
     pub fn add_unreachable(&mut self, name: impl Into<String>, error: impl Into<String>) {
-        self.unreachable.push(UnreachableService {
-            service: name.into(),
-            error: error.into(),
-        });
+        let (service, error) = (name.into(), error.into());
+        self.unreachable.push(UnreachableService { service, error });
     }
 }
 

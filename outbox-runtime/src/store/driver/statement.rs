@@ -49,7 +49,7 @@ statements! {
     #[cfg(feature = "sequences")] sequence_wake
     // inspect/sql/
     activity_handled activity_journal activity_probes check_objects check_server check_standbys event_content
-    event_ids event_index event_rows flow_branch flow_calls flow_correlated flow_events flow_parked flow_range
+    event_ids event_index event_rows flow_branch flow_calls flow_correlated flow_events flow_lanes flow_parked flow_range
     flow_receipts flow_subscriptions other_outboxes parked_cause_ids parked_headers payload_page recurring_headers recurring_payloads
     recurring_samples republish_copy republish_find republish_range server_info service_name status_instances
     status_rates status_shards tenancy_read tenancy_store tenant_plain_keys tenant_rows tenant_schedules

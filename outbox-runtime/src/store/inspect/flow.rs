@@ -1,4 +1,4 @@
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use time::OffsetDateTime;
@@ -7,6 +7,7 @@ use uuid::Uuid;
 use crate::domain::{MessageId, Shard, shard_of};
 use crate::store::driver::millis::{from_millis, time_of_millis};
 use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::log::stored_message::read_headers;
 use crate::store::{CallRow, Session, SqlResult, Store};
 
 /// A row of `outbox_message` or `outbox_scheduled`, without the payload.
@@ -28,6 +29,10 @@ pub struct FlowEvent {
     pub(crate) republished_for: Option<String>,
     /// `None` unless the relay has parked it.
     pub(crate) is_discarded: Option<bool>,
+    /// Only [`Store::event_rows`] reads the headers. Invalid ones are left out.
+    pub(crate) headers: BTreeMap<String, String>,
+    /// Whether retention may have removed an earlier event of its aggregate. Only [`Store::event_rows`] reads it.
+    pub(crate) may_follow_removed: bool,
 }
 
 /// An inbox row or a parked message of a consumer.
@@ -76,13 +81,9 @@ impl Store {
     ) -> SqlResult<Vec<FlowEvent>> {
         let causes = Vec::from_iter(causes.iter().map(MessageId::to_string));
         let ids = Vec::from_iter(ids.iter().map(MessageId::as_uuid));
-        let query = self
-            .sql
-            .flow_branch
-            .query()
-            .bind(correlation_id)
-            .bind(aggregate_id);
-        query.bind(&*causes).bind(&*ids).all(connection).await
+        let query = self.sql.flow_branch.query().bind(correlation_id);
+        let query = query.bind(aggregate_id).bind(&*causes).bind(&*ids);
+        query.all(connection).await
     }
 
     /// Returns the lowest and the highest id of the events of a time range, or 0.
@@ -106,15 +107,8 @@ impl Store {
         before: Option<OffsetDateTime>,
     ) -> SqlResult<Vec<FlowEvent>> {
         let (after, up_to) = positions;
-        let query = self
-            .sql
-            .flow_events
-            .query()
-            .bind(after)
-            .bind(up_to)
-            .bind(since)
-            .bind(before);
-        query.all(connection).await
+        let query = self.sql.flow_events.query().bind(after).bind(up_to);
+        query.bind(since).bind(before).all(connection).await
     }
 
     /// Returns what the consumers have stored about these messages, without the inbox rows of final failures.
@@ -141,6 +135,15 @@ impl Store {
         ids: &[String],
     ) -> SqlResult<Vec<String>> {
         self.sql.flow_parked.query().bind(ids).all(connection).await
+    }
+
+    /// Returns the lanes without a failure in which these messages are parked. `flow_lanes.sql` has the columns.
+    pub(crate) async fn waiting_lanes(
+        &self,
+        connection: &mut dyn Session,
+        ids: &[Uuid],
+    ) -> SqlResult<Vec<(Uuid, String, Uuid, String)>> {
+        self.sql.flow_lanes.query().bind(ids).all(connection).await
     }
 
     /// Returns the schema version, the headers and the payload of an event.
@@ -197,6 +200,9 @@ impl FromRow for FlowEvent {
             age: from_millis(now.saturating_sub(due_at.unwrap_or(at)).max(0)),
             republished_for: row.read_lossy()?,
             is_discarded: row.read()?,
+            headers: (row.read_lossy()?.and_then(|json| read_headers(&json).ok()))
+                .unwrap_or_default(),
+            may_follow_removed: row.read()?,
         })
     }
 }

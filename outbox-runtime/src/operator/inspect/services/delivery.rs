@@ -7,6 +7,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::database::{Database, ServiceError};
+use super::progress::DeliveryProgress;
 use crate::domain::{MessageId, Shard};
 use crate::handler::HandlerRegistration;
 use crate::store::{CallState, FlowEvent, ParkedMessage, Receipt, Reservation, Subscription};
@@ -41,7 +42,8 @@ pub enum DeliveryState {
     Parked,
     /// An operator discarded it.
     Discarded,
-    /// It was not received, and is younger than the [grace period](super::Services::grace).
+    /// It was not received, and is younger than the [grace period](super::Services::grace), or has a
+    /// [`progress`](EventDelivery::progress).
     InFlight,
     /// It was not received, and occurred before the consumer first had a handler for it.
     RegisteredLater,
@@ -65,6 +67,9 @@ pub struct EventDelivery {
     pub consumer: String,
     /// What became of the event.
     pub state: DeliveryState,
+    /// Why it is not finished, although it is not stuck.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub progress: Option<DeliveryProgress>,
     /// When it was handled, parked or discarded.
     #[serde(with = "time::serde::rfc3339::option")]
     pub at: Option<OffsetDateTime>,
@@ -176,11 +181,9 @@ impl<'a> Inbox<'a> {
         let mut deliveries = Vec::new();
         for subscription in &self.subscriptions {
             let consumer = &subscription.consumer;
-            if subscription.event_type != event.event_type
-                || self
-                    .receipts_of(event.message_id)
-                    .any(|row| row.consumer == *consumer)
-            {
+            let mut rows = self.receipts_of(event.message_id);
+            let is_received = rows.any(|row| row.consumer == *consumer);
+            if is_received || subscription.event_type != event.event_type {
                 continue;
             }
             let has_key = self.has_key(consumer, producer, event).await?;
@@ -222,16 +225,10 @@ impl<'a> Inbox<'a> {
             return Ok(None);
         };
         let metadata = &message.metadata;
-        let key = handlers
-            .iter()
-            .find(|handler| handler.accepts(metadata.schema_version))
-            .and_then(|handler| {
-                catch_unwind(AssertUnwindSafe(|| {
-                    handler.key_of(&message, self.database.reader.tenants)
-                }))
-                .ok()?
-                .ok()
-            });
+        let (version, tenants) = (metadata.schema_version, self.database.reader.tenants);
+        let handler = handlers.iter().find(|handler| handler.accepts(version));
+        let key_of = AssertUnwindSafe(|| handler?.key_of(&message, tenants).ok());
+        let key = catch_unwind(key_of).ok().flatten();
         let Some(idempotency_key) = key.as_deref() else {
             return Ok(None);
         };
@@ -250,18 +247,19 @@ impl<'a> Inbox<'a> {
         self.receipts.get(&id).into_iter().flatten()
     }
 
+    pub(super) fn group(&self) -> &str {
+        let any = self.subscriptions.first();
+        (any.and_then(|any| any.group.as_deref())).unwrap_or(&self.database.name)
+    }
+
     fn delivery(&self, consumer: &str, state: DeliveryState) -> EventDelivery {
-        let service = self.database.name.as_str();
-        let group = self
-            .subscriptions
-            .first()
-            .and_then(|any| any.group.as_deref());
         EventDelivery {
-            service: service.to_owned(),
+            service: self.database.name.clone(),
             shown_service: None,
-            group: group.unwrap_or(service).to_owned(),
+            group: self.group().to_owned(),
             consumer: consumer.to_owned(),
             state,
+            progress: None,
             at: None,
             may_be_duplicate: false,
             is_paused: false,

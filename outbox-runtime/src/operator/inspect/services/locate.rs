@@ -47,10 +47,14 @@ pub(super) struct Process {
     pub(super) messages: Vec<Origin>,
     /// The other processes of the aggregate or the saga, the newest first.
     pub(super) others: Vec<Self>,
+    /// All messages of the aggregate that were found, in any process.
+    pub(super) history: Vec<Origin>,
+    /// Whether it stands for the aggregate with `matched_id`: it has only `messages`, and no correlation id.
+    pub(super) is_history: bool,
     pub(super) limits: Vec<SearchLimit>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct Origin {
     pub(super) id: MessageId,
     /// Its service, whether it is scheduled, and its id in that table; `None` if it was found in no outbox.
@@ -147,6 +151,7 @@ impl Locator<'_> {
         Ok(Process {
             found_by: is_found.then_some(FoundBy::MessageId),
             others: Vec::new(),
+            history: Vec::new(),
             ..matches.into_process(&text)
         })
     }
@@ -155,22 +160,17 @@ impl Locator<'_> {
         let (mut is_found, mut is_aggregate) = (false, false);
         for database in self.databases {
             let events = database.read(|reader| reader.correlated_events(id)).await?;
-            is_aggregate |= events
-                .iter()
-                .any(|one| one.aggregate_id.as_deref() == Some(id));
+            let is_own = |one: &FlowEvent| one.aggregate_id.as_deref() == Some(id);
+            is_aggregate |= events.iter().any(is_own);
             let filter = ParkedFilter::new().correlation_id(id);
-            is_found = is_found
-                || !events.is_empty()
-                || !database
-                    .read(|reader| reader.parked(filter, 1))
-                    .await?
-                    .messages
-                    .is_empty();
+            let parked = database.read(|reader| reader.parked(filter, 1));
+            is_found = is_found || !events.is_empty() || !parked.await?.messages.is_empty();
         }
         let mut process = Process::new(id, Some(FoundBy::CorrelationId));
         // Later requests to an order can have other correlation ids than its own id.
         if is_aggregate {
             let matches = self.of_aggregate(id, self.owners(id).await?).await?;
+            process.history = matches.messages();
             (process.others, process.limits) = (processes(matches.rows, id), matches.limits);
             process.others.retain(|other| other.correlation_id != id);
         }
@@ -182,9 +182,8 @@ impl Locator<'_> {
             aggregate_id: Some(id.to_owned()),
             ..EventConditions::default()
         };
-        let mut matches = self
-            .events(&conditions, id.parse().ok().and_then(time_in))
-            .await?;
+        let time = id.parse().ok().and_then(time_in);
+        let mut matches = self.events(&conditions, time).await?;
         matches.rows.extend(owners);
         Ok(matches)
     }
@@ -258,6 +257,8 @@ async fn search_outbox(
             limit: MAX_ROWS,
         };
         let mut found = database.read(|reader| reader.search_events(search)).await?;
+        let mut problem = (found.next)
+            .map(|_| format!("Only the newest 1,000 events with this {column} were checked."));
         if found.is_partial {
             let kind = state.map_or("events", |_| "scheduled events");
             let mut searched = format!("the newest 100,000 {kind}");
@@ -272,18 +273,13 @@ async fn search_outbox(
                 found.events.extend(older.events);
                 searched += ", and 100,000 around the id's time,";
             }
-            matches.limits.push(SearchLimit {
-                service: database.name.clone(),
-                problem: format!("Only {searched} were searched for this {column}."),
-                create_index: found.create_index,
-            });
-        } else if found.next.is_some() {
-            matches.limits.push(SearchLimit {
-                service: database.name.clone(),
-                problem: format!("Only the newest 1,000 events with this {column} were checked."),
-                create_index: None,
-            });
+            problem = Some(format!("Only {searched} were searched for this {column}."));
         }
+        matches.limits.extend(problem.map(|problem| SearchLimit {
+            service: database.name.clone(),
+            problem,
+            create_index: found.create_index.filter(|_| found.is_partial),
+        }));
         for (event, _) in found.events {
             let row = Match::of_event(database, event, found_by);
             matches.rows.push(row);
@@ -334,22 +330,24 @@ impl Match {
 }
 
 impl Matches {
+    fn messages(&self) -> Vec<Origin> {
+        Vec::from_iter(self.rows.iter().filter_map(|row| row.message.clone()))
+    }
+
     /// Chooses the newest process in which a message is parked first in its lane, or else the newest one.
     fn into_process(self, id: &str) -> Process {
         let parked = self.rows.iter().filter(|row| row.is_parked);
-        let stuck = parked
-            .min_by_key(|row| Reverse(row.at))
-            .map(|row| row.correlation_id.clone());
-        let mut others = processes(self.rows, id);
-        let chosen = match others
-            .iter()
-            .position(|one| stuck.as_ref().is_none_or(|id| *id == one.correlation_id))
-        {
+        let stuck = parked.min_by_key(|row| Reverse(row.at));
+        let stuck = stuck.map(|row| row.correlation_id.clone());
+        let (history, mut others) = (self.messages(), processes(self.rows, id));
+        let is_chosen = |one: &Process| stuck.as_ref().is_none_or(|id| *id == one.correlation_id);
+        let chosen = match others.iter().position(is_chosen) {
             Some(index) => others.remove(index),
             None => Process::new(id, None),
         };
         Process {
             others,
+            history,
             limits: self.limits,
             ..chosen
         }
@@ -364,10 +362,8 @@ fn processes(mut rows: Vec<Match>, id: &str) -> Vec<Process> {
     let rank = |row: &Match| row.message.as_ref().map(|one| one.row.is_some());
     let mut best: Vec<Match> = Vec::new();
     for row in rows {
-        match best
-            .iter_mut()
-            .find(|one| one.correlation_id == row.correlation_id)
-        {
+        let is_same = |one: &&mut Match| one.correlation_id == row.correlation_id;
+        match best.iter_mut().find(is_same) {
             Some(known) if rank(&row) > rank(known) => *known = row,
             Some(_) => {}
             None => best.push(row),

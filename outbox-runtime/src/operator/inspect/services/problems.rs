@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use serde::Serialize;
 
 use super::delivery::{DeliveryState, EventDelivery, PublishState};
+use super::progress::DeliveryProgress;
 use super::repairs::Repair;
 use super::trace::{Trace, TraceStep, TracedSaga};
 use crate::operator::inspect::text::duration;
@@ -115,16 +116,11 @@ impl Trace {
         let (saga, id) = (summary.saga.clone(), summary.id.clone());
         let waits_for_event = summary.status == SagaStatus::Running && summary.timeouts.is_empty();
         let (summary, kind) = if summary.is_overdue {
-            (
-                format!("The saga {saga} {id} is overdue."),
-                ProblemKind::OverdueSaga { saga, id },
-            )
+            let text = format!("The saga {saga} {id} is overdue.");
+            (text, ProblemKind::OverdueSaga { saga, id })
         } else {
-            let event = &self
-                .steps
-                .iter()
-                .find(|step| waits_for_event && is_discarded(step))?
-                .input;
+            let discarded = self.steps.iter().find(|step| is_discarded(step));
+            let event = &discarded.filter(|_| waits_for_event)?.input;
             let text = format!(
                 "The saga {saga} {id} may wait for ever: it has no timeout, and {event} was discarded."
             );
@@ -152,9 +148,10 @@ impl Trace {
         (is_complete && !self.is_in_progress() && self.problems().is_empty()).then_some(text)
     }
 
-    /// Whether an event is pending, or on its way to a consumer.
+    /// Whether an event is pending, is on its way to a consumer, or has a [`progress`](EventDelivery::progress).
     pub fn is_in_progress(&self) -> bool {
-        let is_in_flight = |delivery: &EventDelivery| delivery.state == DeliveryState::InFlight;
+        let is_in_flight =
+            |one: &EventDelivery| one.state == DeliveryState::InFlight || one.progress.is_some();
         self.is_other_in_progress
             || self.steps.iter().any(|step| {
                 step.state == Some(PublishState::Pending)
@@ -202,6 +199,7 @@ impl EventDelivery {
 
     /// What became of the event of `step`, such as "handled after 12ms" or "dead, message 4". The text can change.
     pub fn describe(&self, step: &TraceStep) -> String {
+        let progress = self.progress.map(DeliveryProgress::text);
         let state = match (self.state, &self.parked) {
             (DeliveryState::Handled, _) => {
                 // The clocks of two databases can differ.
@@ -209,7 +207,8 @@ impl EventDelivery {
                 return format!("handled after {}", duration(delay.unwrap_or_default()));
             }
             (_, Some(message)) => {
-                return format!("{}, message {}", message.state.as_str(), message.id);
+                let state = progress.unwrap_or(message.state.as_str());
+                return format!("{state}, message {}", message.id);
             }
             (DeliveryState::Parked, _) => "parked",
             (DeliveryState::Discarded, _) => "discarded",
@@ -219,7 +218,7 @@ impl EventDelivery {
             (DeliveryState::KeyRemoved, _) => "unknown; retention has removed inbox keys",
             (DeliveryState::Missing, _) => "missing",
         };
-        state.to_owned()
+        progress.unwrap_or(state).to_owned()
     }
 }
 
@@ -230,20 +229,18 @@ fn is_discarded(step: &TraceStep) -> bool {
 }
 
 fn relay_problem(step: &TraceStep, service: &str) -> Option<(String, ProblemKind)> {
-    let subject = format!("{} at the relay of {service}", step.input);
+    let event = &step.input;
+    let subject = format!("{event} at the relay of {service}");
     match (&step.parked, step.state) {
         (Some(message), _) => parked_problem(&subject, message),
         (None, Some(PublishState::Parked)) => Some(unlisted_problem(&subject)),
         _ if step.is_late && !step.unread_by.is_empty() => {
             let (groups, names) = (step.unread_by.clone(), step.unread_by.join(", "));
-            let summary = format!(
-                "{} of {service} waits for the reader(s) {names}.",
-                step.input
-            );
+            let summary = format!("{event} of {service} waits for the reader(s) {names}.");
             Some((summary, ProblemKind::LateReaders { groups }))
         }
         _ => step.is_late.then(|| {
-            let summary = format!("{} of {service} is not published.", step.input);
+            let summary = format!("{event} of {service} is not published.");
             (summary, ProblemKind::NotPublished)
         }),
     }
@@ -264,6 +261,7 @@ fn delivery_problem(step: &TraceStep, delivery: &EventDelivery) -> Option<(Strin
         return Some((summary, ProblemKind::Paused { consumer }));
     }
     match (&delivery.parked, delivery.state) {
+        _ if delivery.progress.is_some() => None,
         (Some(message), _) => parked_problem(&subject, message),
         (None, DeliveryState::Parked) => Some(unlisted_problem(&subject)),
         (None, DeliveryState::Missing) => {

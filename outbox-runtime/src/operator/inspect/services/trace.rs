@@ -7,8 +7,8 @@ use super::branch::Branch;
 use super::database::{Database, ServiceError};
 use super::delivery::{EventDelivery, PublishState};
 use super::locate::{FoundBy, Locator, Process};
+use super::other_processes::AggregateHistory;
 use super::problems::TraceProblem;
-use super::tracer::Tracer;
 use super::{Services, UnreachableService};
 use crate::domain::MessageId;
 use crate::error::error_text;
@@ -32,6 +32,9 @@ pub struct Trace {
     pub branch_of: Option<String>,
     /// Up to 20 other correlation ids of the aggregate or saga with the requested id, the newest first.
     pub other_processes: Vec<String>,
+    /// The stored events of each aggregate with the requested id. Of each service, the newest 1,000 events and 1,000
+    /// scheduled ones are read; [`search_limits`](Self::search_limits) says if there are more.
+    pub histories: Vec<AggregateHistory>,
     /// The searches that did not cover all events.
     pub search_limits: Vec<SearchLimit>,
     /// The tree, depth first: each step is followed by those that it caused, the oldest first.
@@ -61,6 +64,8 @@ pub struct Trace {
 pub struct TraceStep {
     /// The id of the message, or of the operator's run.
     pub id: MessageId,
+    /// The correlation id of its process; `None` if it is neither in an outbox nor parked.
+    pub correlation_id: Option<String>,
     /// The id of its cause.
     pub causation_id: Option<String>,
     /// The number of its ancestors in the tree.
@@ -68,10 +73,14 @@ pub struct TraceStep {
     /// What happened.
     #[serde(flatten)]
     pub input: SagaInput,
-    /// The type of the event's aggregate; `None` without one, or if it was found in no outbox.
+    /// The type of the event's aggregate; `None` without one, or if it is neither in an outbox nor parked.
     pub aggregate_type: Option<String>,
     /// The id of that aggregate.
     pub aggregate_id: Option<String>,
+    #[serde(skip)]
+    pub(super) tenant: Option<String>,
+    #[serde(skip)]
+    pub(super) may_follow_removed: bool,
     /// When it occurred. If only an inbox knows it: when it was handled.
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
@@ -113,7 +122,7 @@ impl Services {
     ///
     /// `id` is a correlation id, a message id, or the id of an aggregate or a saga. Surrounding whitespace and the case
     /// of a UUID don't matter. Of an aggregate's processes, it selects one that is stuck, or else the newest one.
-    /// [`Trace::problems`] shows what is stuck in any of them.
+    /// [`Trace::problems`] shows what is stuck in any of them, and [`Trace::histories`] has all events of the aggregate.
     ///
     /// Message ids and aggregate ids have no index by default; [`Trace::search_limits`] names what was left out. A
     /// database that fails is left out, and named in [`Trace::unreachable`].
@@ -121,13 +130,10 @@ impl Services {
         let mut databases: Vec<_> = self.databases.iter().collect();
         let mut unreachable = self.unreachable.clone();
         loop {
-            let result = self.trace_all(&databases, id).await;
-            match result {
-                Ok(trace) => {
-                    return Trace {
-                        unreachable,
-                        ..trace
-                    };
+            match self.trace_all(&databases, id).await {
+                Ok(mut trace) => {
+                    trace.unreachable = unreachable;
+                    return trace;
                 }
                 Err(ServiceError { service, source }) => {
                     databases.retain(|database| database.name != service);
@@ -149,9 +155,7 @@ impl Services {
         if let Some(trace) = self.trace_branch(databases, &process).await? {
             return Ok(trace);
         }
-        let trace = Tracer::new(&process, None, self.grace)
-            .run(databases)
-            .await?;
+        let trace = self.collect(databases, &process, None).await?;
         // An event without a correlation id is published with its own id as that. So its row was not found by it.
         let first = process.correlation_id.parse().ok();
         let is_searched = process.found_by == Some(FoundBy::MessageId)
@@ -164,11 +168,11 @@ impl Services {
         for id in missing {
             let found = locator.find_message(id).await?;
             process.messages.extend(found.messages);
-            process
-                .limits
-                .extend(found.limits.into_iter().filter(|_| first == Some(id)));
+            if first == Some(id) {
+                process.limits.extend(found.limits);
+            }
         }
-        Tracer::new(&process, None, self.grace).run(databases).await
+        self.collect(databases, &process, None).await
     }
 
     /// Returns `None` if the whole process belongs to the requested id.
@@ -177,21 +181,15 @@ impl Services {
         databases: &[&Database],
         process: &Process,
     ) -> Result<Option<Trace>, ServiceError> {
-        if !matches!(
-            process.found_by,
-            Some(FoundBy::AggregateId | FoundBy::SagaId)
-        ) {
+        let Some(FoundBy::AggregateId | FoundBy::SagaId) = process.found_by else {
             return Ok(None);
-        }
-        let Some(mut branch) =
-            Branch::find(databases, &process.correlation_id, &process.matched_id).await?
-        else {
+        };
+        let found = Branch::find(databases, &process.correlation_id, &process.matched_id);
+        let Some(mut branch) = found.await? else {
             return Ok(None);
         };
         loop {
-            let trace = Tracer::new(process, Some(&branch), self.grace)
-                .run(databases)
-                .await?;
+            let trace = self.collect(databases, process, Some(&branch)).await?;
             // Only the history of a saga leads to its timeouts.
             let is_new = |step: &&TraceStep| {
                 !branch.leads_to(step.id) && step.cause().is_some_and(|id| branch.leads_to(id))
@@ -209,25 +207,19 @@ impl Trace {
     /// What was requested, for people: an aggregate such as `Order 17`, a saga, or else the correlation id.
     pub fn title(&self) -> String {
         let id = &self.matched_id;
-        let mut own = self
-            .steps
-            .iter()
-            .filter(|step| step.aggregate_id.as_ref() == Some(id));
-        match (
-            self.found_by,
-            own.find_map(|step| step.aggregate_type.as_deref()),
-        ) {
-            (Some(FoundBy::AggregateId), kind) => format!("{} {id}", kind.unwrap_or("Aggregate")),
-            (Some(FoundBy::SagaId), _) => format!("Saga {id}"),
+        let is_own = |step: &&TraceStep| step.aggregate_id.as_ref() == Some(id);
+        let mut own = self.steps.iter().filter(is_own);
+        let kind = own.find_map(|step| step.aggregate_type.as_deref());
+        match self.found_by {
+            Some(FoundBy::AggregateId) => format!("{} {id}", kind.unwrap_or("Aggregate")),
+            Some(FoundBy::SagaId) => format!("Saga {id}"),
             _ => self.correlation_id.trim().to_owned(),
         }
     }
 
     /// The [name for people](crate::operations::Operations::shown_name) of one of its services.
     pub fn shown_name<'a>(&'a self, service: &'a str) -> &'a str {
-        self.shown_names
-            .get(service)
-            .map_or(service, String::as_str)
+        self.shown_names.get(service).map_or(service, |name| name)
     }
 
     pub(super) fn with_names(mut self, names: &BTreeMap<String, String>) -> Self {
@@ -242,10 +234,8 @@ impl Trace {
     fn causes_in_other_processes(&self) -> impl Iterator<Item = MessageId> {
         let pairs = self.steps.iter().zip(self.steps.iter().skip(1));
         let causes = pairs.filter(|(root, next)| {
-            matches!(root.input, SagaInput::Event(_))
-                && root.depth == 0
-                && root.state.is_none()
-                && next.depth == 1
+            let is_event = matches!(root.input, SagaInput::Event(_));
+            is_event && root.depth == 0 && root.state.is_none() && next.depth == 1
         });
         causes.map(|(root, _)| root.id).take(MAX_CAUSES)
     }
@@ -263,11 +253,14 @@ impl TraceStep {
     pub(super) const fn new(id: MessageId, input: SagaInput, at: OffsetDateTime) -> Self {
         Self {
             id,
+            correlation_id: None,
             causation_id: None,
             depth: 0,
             input,
             aggregate_type: None,
             aggregate_id: None,
+            tenant: None,
+            may_follow_removed: false,
             at,
             service: None,
             position: None,

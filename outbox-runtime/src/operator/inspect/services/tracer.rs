@@ -6,16 +6,18 @@ use std::time::Duration;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
+use super::Services;
 use super::branch::Branch;
 use super::database::{Database, ServiceError};
 use super::delivery::{DeliveryState, Inbox, PublishState, TracedCall};
 use super::locate::Process;
+use super::progress::Jobs;
 use super::trace::{Trace, TraceStep, TracedSaga};
-use crate::domain::MessageId;
+use crate::domain::{MessageId, SCHEDULE_TYPE};
 use crate::operator::dead_letters::ParkedFilter;
 use crate::operator::sagas::SagaInput;
 use crate::saga::messages::TIMEOUT_EVENT;
-use crate::store::{FlowEvent, ParkedMessage, ParkedState, SagaRow, partition_of};
+use crate::store::{CallRow, FlowEvent, ParkedMessage, ParkedState, SagaRow, partition_of};
 
 // The limits for each service. `flow_correlated.sql` returns one more event.
 pub(super) const MAX_EVENTS: usize = 500;
@@ -23,7 +25,7 @@ const MAX_PARKED: u32 = 500;
 const MAX_SAGAS: usize = 20;
 
 /// Collects a trace: first the messages of all services, then what each inbox knows about them.
-pub(super) struct Tracer<'a> {
+struct Tracer<'a> {
     process: &'a Process,
     correlation_id: &'a str,
     branch: Option<&'a Branch<'a>>,
@@ -31,31 +33,36 @@ pub(super) struct Tracer<'a> {
     roots: BTreeSet<MessageId>,
     grace: Duration,
     steps: BTreeMap<MessageId, TraceStep>,
-    published: Vec<(&'a Database, FlowEvent)>,
+    /// The events that are published or pending.
+    sent: Vec<(&'a Database, FlowEvent)>,
     sagas: Vec<TracedSaga>,
     is_truncated: bool,
 }
 
-impl<'a> Tracer<'a> {
-    pub(super) fn new(
+impl Services {
+    pub(super) async fn collect<'a>(
+        &self,
+        databases: &[&'a Database],
         process: &'a Process,
         branch: Option<&'a Branch<'a>>,
-        grace: Duration,
-    ) -> Self {
-        Self {
+    ) -> Result<Trace, ServiceError> {
+        let tracer = Tracer {
             process,
             correlation_id: &process.correlation_id,
             branch,
             roots: BTreeSet::new(),
-            grace,
+            grace: self.grace,
             steps: BTreeMap::new(),
-            published: Vec::new(),
+            sent: Vec::new(),
             sagas: Vec::new(),
             is_truncated: branch.is_some_and(|branch| branch.is_truncated),
-        }
+        };
+        tracer.run(databases).await
     }
+}
 
-    pub(super) async fn run(mut self, databases: &[&'a Database]) -> Result<Trace, ServiceError> {
+impl<'a> Tracer<'a> {
+    async fn run(mut self, databases: &[&'a Database]) -> Result<Trace, ServiceError> {
         for &database in databases {
             self.add_events(database).await?;
         }
@@ -65,9 +72,14 @@ impl<'a> Tracer<'a> {
         }
         let ids = self.message_ids();
         for (database, parked) in parked {
+            // In this order, a job that ends in between is running or handled, and never missing.
+            let jobs = database.read(|reader| reader.jobs(&ids)).await?;
             let inbox = Inbox::read(database, &ids).await?;
-            self.add_sagas(&inbox).await?;
-            self.add_deliveries(&inbox, &ids, &parked).await?;
+            if !self.process.is_history {
+                self.add_sagas(&inbox).await?;
+            }
+            self.add_received(&inbox, &jobs, &ids, &parked).await?;
+            self.add_missing(&inbox, &jobs).await?;
         }
         Ok(Trace {
             correlation_id: self.correlation_id.to_owned(),
@@ -85,43 +97,46 @@ impl<'a> Tracer<'a> {
     async fn add_events(&mut self, database: &'a Database) -> Result<(), ServiceError> {
         let positions = database.read(|reader| reader.published_positions()).await?;
         let readers = database.read(|reader| reader.reader_positions()).await?;
-        let mut events = match self.branch {
-            Some(branch) => branch
-                .events
-                .get(database.name.as_str())
-                .cloned()
-                .unwrap_or_default(),
-            None => {
-                database
-                    .read(|reader| reader.correlated_events(self.correlation_id))
-                    .await?
-            }
-        };
+        let (id, service) = (self.correlation_id, database.name.as_str());
+        let (mut events, mut tenants) = (Vec::new(), None);
+        if let Some(branch) = self.branch {
+            events.extend(branch.events.get(service).into_iter().flatten().cloned());
+        } else if self.process.is_history {
+            tenants = database.read(|reader| reader.tenancy()).await?;
+        } else {
+            events = database.read(|reader| reader.correlated_events(id)).await?;
+        }
         events.sort_by_key(|event| (event.occurred_at, event.position));
         self.is_truncated |= events.len() > MAX_EVENTS;
         events.truncate(MAX_EVENTS);
-        for message in &self.process.messages {
-            if let Some((service, is_scheduled, id)) = &message.row
-                && *service == database.name
-            {
-                let event = database.read(|reader| reader.event_row(*is_scheduled, *id));
-                events.extend(event.await?);
+        for is_scheduled in [false, true] {
+            let origins = self.process.messages.iter();
+            let rows = origins.filter_map(|origin| origin.row.as_ref());
+            let own = rows.filter(|row| row.0 == service && row.1 == is_scheduled);
+            let ids = Vec::from_iter(own.map(|row| row.2));
+            if !ids.is_empty() {
+                let found = database.read(|reader| reader.event_rows(is_scheduled, &ids));
+                events.extend(found.await?);
             }
         }
         for event in events {
             let is_late = event.age >= self.grace;
-            if self.branch.is_some()
-                || event
-                    .correlation_id
-                    .as_ref()
-                    .is_some_and(|id| id != self.correlation_id)
-            {
+            let is_foreign = event.correlation_id.as_ref().is_some_and(|own| own != id);
+            if is_foreign || self.branch.is_some() || self.process.is_history {
                 self.roots.insert(event.message_id);
             }
             let step = self.event(event.message_id, &event.event_type, event.occurred_at);
+            // The relay publishes an event without a correlation id with its own id as that.
+            step.correlation_id = (event.correlation_id.clone()).or(Some(step.id.to_string()));
             step.causation_id.clone_from(&event.causation_id);
             step.aggregate_type.clone_from(&event.aggregate_type);
             step.aggregate_id.clone_from(&event.aggregate_id);
+            step.tenant = tenants.as_ref().and_then(|tenants| {
+                let is_tick = event.aggregate_type.as_deref() == Some(SCHEDULE_TYPE);
+                let default = tenants.default.as_deref().filter(|_| !is_tick);
+                Some(tenants.named_in(&event.headers).or(default)?.to_owned())
+            });
+            step.may_follow_removed = event.may_follow_removed;
             step.republished_for.extend(event.republished_for.clone());
             if event.republished_for.is_some() || step.state.is_some() {
                 continue;
@@ -133,13 +148,13 @@ impl<'a> Tracer<'a> {
             step.is_late =
                 is_late && matches!(state, PublishState::Scheduled | PublishState::Pending);
             if state == PublishState::Pending {
-                let own = readers
-                    .iter()
-                    .filter(|one| one.1 == partition_of(event.shard));
+                let partition = partition_of(event.shard);
+                let own = readers.iter().filter(|one| one.1 == partition);
                 let behind = own.filter(|one| one.2 < event.position);
                 step.unread_by = behind.map(|one| one.0.clone()).collect();
-            } else if state == PublishState::Published {
-                self.published.push((database, event));
+            }
+            if matches!(state, PublishState::Pending | PublishState::Published) {
+                self.sent.push((database, event));
             }
         }
         Ok(())
@@ -149,23 +164,21 @@ impl<'a> Tracer<'a> {
         &mut self,
         database: &Database,
     ) -> Result<Vec<ParkedMessage>, ServiceError> {
-        let mut filters = vec![ParkedFilter::new().correlation_id(self.correlation_id)];
+        let mut filter = ParkedFilter::new();
+        let mut ids = Vec::new();
+        if self.process.is_history {
+            filter = filter.aggregate_id(&self.process.matched_id);
+        } else {
+            filter = filter.correlation_id(self.correlation_id);
+            ids.extend(self.process.messages.iter().map(|message| message.id));
+        }
         if let Some(branch) = self.branch {
             // The parked messages of other branches could fill the page.
-            filters = Vec::from_iter(
-                filters
-                    .into_iter()
-                    .map(|filter| filter.aggregate_id(branch.aggregate_id)),
-            );
-            filters.extend(
-                self.steps
-                    .keys()
-                    .map(|&id| ParkedFilter::new().message_id(id)),
-            );
+            filter = filter.aggregate_id(branch.aggregate_id);
+            ids.extend(self.steps.keys());
         }
-        for message in &self.process.messages {
-            filters.push(ParkedFilter::new().message_id(message.id));
-        }
+        let of_ids = ids.iter().map(|&id| ParkedFilter::new().message_id(id));
+        let filters = Vec::from_iter(of_ids.chain([filter]));
         let mut messages = Vec::new();
         for filter in filters {
             let page = database.read(|reader| reader.parked(filter, MAX_PARKED));
@@ -176,6 +189,12 @@ impl<'a> Tracer<'a> {
         for message in &messages {
             let at = message.occurred_at.unwrap_or(message.parked_at);
             let step = self.event(message.message_id, &message.event_type, at);
+            if step.correlation_id.is_none() {
+                step.correlation_id.clone_from(&message.correlation_id);
+                step.aggregate_type.clone_from(&message.aggregate_type);
+                step.aggregate_id.clone_from(&message.aggregate_id);
+                step.tenant.clone_from(&message.tenant);
+            }
             if message.consumer.is_none() {
                 step.service = Some(database.name.clone());
                 step.parked = Some(message.clone());
@@ -186,19 +205,12 @@ impl<'a> Tracer<'a> {
 
     /// Includes causes that are in no outbox. By default, the correlation id is the id of the first message.
     fn message_ids(&self) -> Vec<Uuid> {
-        let steps = self
-            .steps
-            .values()
-            .filter(|step| !self.roots.contains(&step.id));
-        let first = self
-            .correlation_id
-            .parse()
-            .ok()
-            .filter(|_| self.branch.is_none());
-        let ids = steps
-            .filter_map(TraceStep::cause)
-            .chain(self.steps.keys().copied())
-            .chain(first);
+        let steps = self.steps.values();
+        let effects = steps.filter(|step| !self.roots.contains(&step.id));
+        let first = self.correlation_id.parse().ok();
+        let first = first.filter(|_| self.branch.is_none());
+        let causes = effects.filter_map(TraceStep::cause).chain(first);
+        let ids = causes.chain(self.steps.keys().copied());
         ids.map(|id| id.as_uuid()).collect()
     }
 
@@ -212,20 +224,16 @@ impl<'a> Tracer<'a> {
             let is_own = saga.summary.correlation_id == self.correlation_id;
             for entry in saga.history {
                 // Earlier entries belong to a former run of a restartable saga.
-                if is_own
-                    && entry.at >= saga.summary.started_at
-                    && !matches!(entry.input, SagaInput::Event(_))
-                {
+                let is_event = matches!(entry.input, SagaInput::Event(_));
+                if is_own && entry.at >= saga.summary.started_at && !is_event {
                     let mut step = TraceStep::new(entry.id, entry.input, entry.at);
                     step.service = Some(service.to_owned());
                     step.causation_id = Some(start.to_string());
                     self.steps.insert(entry.id, step);
                 }
             }
-            self.sagas.push(TracedSaga {
-                service: service.to_owned(),
-                summary: saga.summary,
-            });
+            let (service, summary) = (service.to_owned(), saga.summary);
+            self.sagas.push(TracedSaga { service, summary });
         }
         Ok(())
     }
@@ -246,16 +254,15 @@ impl<'a> Tracer<'a> {
         keys
     }
 
-    async fn add_deliveries(
+    async fn add_received(
         &mut self,
         inbox: &Inbox<'_>,
+        jobs: &Jobs,
         ids: &[Uuid],
         parked: &[ParkedMessage],
     ) -> Result<(), ServiceError> {
-        let calls = inbox
-            .database
-            .read(|reader| reader.calls_of_messages(ids))
-            .await?;
+        let calls = inbox.database.read(|reader| reader.calls_of_messages(ids));
+        let calls = calls.await?;
         for receipt in inbox.receipts.values().flatten() {
             let step = self.event(receipt.message_id, &receipt.event_type, receipt.at);
             if receipt.event_type == TIMEOUT_EVENT {
@@ -277,22 +284,44 @@ impl<'a> Tracer<'a> {
                 delivery.is_paused = delivery.state == DeliveryState::Parked
                     && list.pause_of(list.names.stored(consumer)).is_some();
                 delivery.parked = message.cloned();
-                delivery.calls = calls
-                    .iter()
-                    .filter(|call| call.message_id == id.as_uuid() && call.consumer == *consumer)
-                    .map(|call| TracedCall {
-                        id: call.id,
-                        name: call.name.clone(),
-                        state: call.state.as_str(),
-                    })
-                    .collect();
+                if delivery.state == DeliveryState::Parked && !delivery.is_paused {
+                    delivery.progress = jobs.of_parked(consumer, id);
+                }
+                let is_own =
+                    |call: &&CallRow| call.message_id == id.as_uuid() && call.consumer == *consumer;
+                let traced = |call: &CallRow| TracedCall {
+                    id: call.id,
+                    name: call.name.clone(),
+                    state: call.state.as_str(),
+                };
+                delivery.calls = calls.iter().filter(is_own).map(traced).collect();
                 step.deliveries.push(delivery);
             }
         }
-        for (producer, event) in &self.published {
-            let deliveries = inbox.not_received(producer, event, self.grace).await?;
-            if let Some(step) = self.steps.get_mut(&event.message_id) {
-                step.deliveries.extend(deliveries);
+        Ok(())
+    }
+
+    async fn add_missing(&mut self, inbox: &Inbox<'_>, jobs: &Jobs) -> Result<(), ServiceError> {
+        for (producer, event) in &self.sent {
+            let Some(step) = self.steps.get_mut(&event.message_id) else {
+                continue;
+            };
+            // A reader of the outbox can't pass the event of a running handler, so later ones stay pending too.
+            let is_held = step.unread_by.iter().any(|group| group == inbox.group())
+                && jobs.running.iter().any(|run| run.holds_back(event.age));
+            if is_held {
+                step.unread_by.retain(|group| group != inbox.group());
+                step.is_late &= !step.unread_by.is_empty();
+            } else if step.state == Some(PublishState::Pending) {
+                continue;
+            }
+            for mut delivery in inbox.not_received(producer, event, self.grace).await? {
+                if let DeliveryState::InFlight | DeliveryState::Missing = delivery.state
+                    && let Some(progress) = jobs.of_unparked(&delivery.consumer, event, is_held)
+                {
+                    (delivery.state, delivery.progress) = (DeliveryState::InFlight, Some(progress));
+                }
+                step.deliveries.push(delivery);
             }
         }
         Ok(())

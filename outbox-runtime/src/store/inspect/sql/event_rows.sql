@@ -1,4 +1,6 @@
 -- $1 whether the events are scheduled, $2 ids. Returns them with the columns of flow_events.sql, the highest id first.
+-- The last two: the headers, and whether retention may have removed an earlier event of the aggregate. It removes the
+-- lowest ids first.
 
 -- on postgres
 SELECT
@@ -10,17 +12,19 @@ SELECT
     CASE WHEN headers::text LIKE '%"republishedfor"%' THEN
         regexp_replace(headers::text, '\\u(0000|d[89a-f]..)', '\\u003f', 'gi')::json ->> 'republishedfor'
     END,
-    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE NOT $1 AND parked.log_id = event.id)
+    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE NOT $1 AND parked.log_id = event.id),
+    headers::text,
+    coalesce(sequence, 2) > 1 AND coalesce((SELECT min(id) FROM outbox_message), 2) > 1
 FROM (
     SELECT
         id, shard, message_id, event_type, aggregate_type, aggregate_id, correlation_id, causation_id, occurred_at,
-        NULL::timestamptz AS due_at, headers
+        NULL::timestamptz AS due_at, headers, sequence
     FROM outbox_message
     WHERE NOT $1::boolean AND id = ANY ($2::bigint[])
     UNION ALL
     SELECT
         id, shard, message_id, event_type, aggregate_type, aggregate_id, correlation_id, causation_id, occurred_at,
-        due_at, NULL
+        due_at, headers, sequence
     FROM outbox_scheduled
     WHERE $1 AND id = ANY ($2)
 ) AS event
@@ -34,17 +38,19 @@ SELECT
     CAST(unixepoch('subsec') * 1000 AS INTEGER),
     max(CAST(due_at AS INTEGER), 0),
     CAST(headers ->> '$.republishedfor' AS TEXT),
-    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE NOT ?1 AND parked.log_id = event.id)
+    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE NOT ?1 AND parked.log_id = event.id),
+    CAST(headers AS TEXT),
+    coalesce(sequence, 2) > 1 AND coalesce((SELECT min(id) FROM outbox_message), 2) > 1
 FROM (
     SELECT
         id, shard, message_id, event_type, aggregate_type, aggregate_id, correlation_id, causation_id, occurred_at,
-        NULL AS due_at, headers
+        NULL AS due_at, headers, sequence
     FROM outbox_message
     WHERE NOT ?1 AND id IN (SELECT value FROM json_each(?2))
     UNION ALL
     SELECT
         id, shard, message_id, event_type, aggregate_type, aggregate_id, correlation_id, causation_id, occurred_at,
-        due_at, NULL
+        due_at, headers, sequence
     FROM outbox_scheduled
     WHERE ?1 AND id IN (SELECT value FROM json_each(?2))
 ) AS event
@@ -58,17 +64,19 @@ SELECT
     utc_timestamp(6),
     due_at,
     json_value(headers, '$.republishedfor'),
-    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE NOT ?1 AND parked.log_id = event.id)
+    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE NOT ?1 AND parked.log_id = event.id),
+    CAST(headers AS CHAR),
+    coalesce(sequence, 2) > 1 AND coalesce((SELECT min(id) FROM outbox_message), 2) > 1
 FROM (
     SELECT
         id, shard, message_id, event_type, aggregate_type, aggregate_id, correlation_id, causation_id, occurred_at,
-        NULL AS due_at, headers
+        NULL AS due_at, headers, sequence
     FROM outbox_message
     WHERE NOT ?1 AND id IN (?2)
     UNION ALL
     SELECT
         id, shard, message_id, event_type, aggregate_type, aggregate_id, correlation_id, causation_id, occurred_at,
-        due_at, NULL
+        due_at, headers, sequence
     FROM outbox_scheduled
     WHERE ?1 AND id IN (?2)
 ) AS event

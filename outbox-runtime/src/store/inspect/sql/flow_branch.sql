@@ -11,7 +11,8 @@ SELECT
     CASE WHEN headers::text LIKE '%"republishedfor"%' THEN
         regexp_replace(headers::text, '\\u(0000|d[89a-f]..)', '\\u003f', 'gi')::json ->> 'republishedfor'
     END,
-    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE parked.log_id = event.id)
+    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE parked.log_id = event.id),
+    NULL, false
 FROM (
     SELECT * FROM outbox_message
     WHERE correlation_id IS NOT NULL AND left(correlation_id, 255) COLLATE "C" = left($1, 255)
@@ -26,7 +27,8 @@ SELECT
     floor(extract(epoch FROM statement_timestamp()) * 1000)::bigint,
     floor(extract(epoch FROM least(greatest(due_at, 'epoch'), '9999-01-01')) * 1000)::bigint,
     NULL,
-    NULL
+    NULL,
+    NULL, false
 FROM (
     SELECT * FROM outbox_scheduled
     WHERE correlation_id IS NOT NULL AND left(correlation_id, 255) COLLATE "C" = left($1, 255)
@@ -43,7 +45,8 @@ SELECT
     CAST(unixepoch('subsec') * 1000 AS INTEGER),
     NULL,
     CAST(headers ->> '$.republishedfor' AS TEXT),
-    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE parked.log_id = event.id)
+    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE parked.log_id = event.id),
+    NULL, false
 FROM (
     SELECT * FROM outbox_message
     WHERE correlation_id = ?1 AND (
@@ -61,7 +64,8 @@ SELECT
     CAST(unixepoch('subsec') * 1000 AS INTEGER),
     max(CAST(due_at AS INTEGER), 0),
     NULL,
-    NULL
+    NULL,
+    NULL, false
 FROM (
     SELECT * FROM outbox_scheduled
     WHERE correlation_id = ?1 AND (
@@ -80,7 +84,8 @@ SELECT
     utc_timestamp(6),
     NULL,
     json_value(headers, '$.republishedfor'),
-    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE parked.log_id = event.id)
+    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE parked.log_id = event.id),
+    NULL, false
 FROM (
     SELECT * FROM outbox_message
     WHERE correlation_id = ?1 AND (
@@ -98,7 +103,8 @@ SELECT
     utc_timestamp(6),
     due_at,
     NULL,
-    NULL
+    NULL,
+    NULL, false
 FROM (
     SELECT * FROM outbox_scheduled
     WHERE correlation_id = ?1 AND (

@@ -1,6 +1,6 @@
 -- $1 only ids above, $2 only ids up to, $3 only events since, $4 only events before, or NULL. Returns up to 1,000
--- events. The last columns: the current time, when a scheduled event is due, the consumer of a republished one, and
--- whether a parked one was discarded.
+-- events. The last columns: the current time, when a scheduled event is due, the consumer of a republished one,
+-- whether a parked one was discarded, and two that only event_rows.sql fills.
 
 -- on postgres
 -- Times are Unix milliseconds.
@@ -13,7 +13,8 @@ SELECT
     CASE WHEN headers::text LIKE '%"republishedfor"%' THEN
         regexp_replace(headers::text, '\\u(0000|d[89a-f]..)', '\\u003f', 'gi')::json ->> 'republishedfor'
     END,
-    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE parked.log_id = event.id)
+    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE parked.log_id = event.id),
+    NULL, false
 FROM outbox_message AS event
 WHERE id > $1 AND id <= $2 AND occurred_at >= $3 AND ($4::timestamptz IS NULL OR occurred_at < $4)
 ORDER BY id
@@ -28,7 +29,8 @@ SELECT
     CAST(unixepoch('subsec') * 1000 AS INTEGER),
     NULL,
     CAST(headers ->> '$.republishedfor' AS TEXT),
-    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE parked.log_id = event.id)
+    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE parked.log_id = event.id),
+    NULL, false
 FROM outbox_message AS event
 WHERE id > ?1 AND id <= ?2 AND occurred_at >= ?3 AND (?4 IS NULL OR occurred_at < ?4)
 ORDER BY id
@@ -42,7 +44,8 @@ SELECT
     utc_timestamp(6),
     NULL,
     json_value(headers, '$.republishedfor'),
-    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE parked.log_id = event.id)
+    (SELECT parked.lane IS NULL FROM outbox_parked_message AS parked WHERE parked.log_id = event.id),
+    NULL, false
 FROM outbox_message AS event
 WHERE id > ?1 AND id <= ?2 AND occurred_at >= ?3 AND (?4 IS NULL OR occurred_at < ?4)
 ORDER BY id

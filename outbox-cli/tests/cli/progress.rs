@@ -20,6 +20,8 @@ on_each_database!(
     #[ci(all)]
     a_lane_is_stuck_unless_its_first_message_has_its_turn,
     a_handler_explains_only_later_events_of_its_consumer,
+    #[ci(all)]
+    a_cancelled_job_is_neither_handled_nor_stuck,
 );
 
 /// On SQLite, a running handler holds the write lock, so its instance can't report it.
@@ -104,6 +106,27 @@ async fn jobs_are_in_progress_while_they_have_a_worker<DB: TestDatabase>(fixture
     fixture.wait_for(restarted, 1).await;
     expect(url, "first", "running", "running, message 1").await;
     expect(url, "second", "waits_behind", "behind an earlier job").await;
+}
+
+async fn a_cancelled_job_is_neither_handled_nor_stuck<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let (context, url) = (MessageContext::new().correlation_id("video"), &fixture.url);
+    let mut uow = fixture.outbox.begin(context).await.unwrap();
+    uow.raise(VideoWanted {}).unwrap();
+    let job = uow.job_for("video.render").unwrap();
+    uow.commit().await.unwrap();
+    let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
+    let _ = uow.cancel_job(&job).await.unwrap();
+    uow.commit().await.unwrap();
+
+    let _app = start(&fixture).await;
+    eventually!(verdict(url, "video").await == (0, Value::Null));
+    let trace = outbox(url, "trace video --json").await.json();
+    let delivery = &trace["steps"][0]["deliveries"][0];
+    assert_eq!(
+        (&delivery["state"], &delivery["calls"]),
+        (&json!("cancelled"), &json!([]))
+    );
+    outbox(url, "trace video").await.check(0, &["cancelled"]);
 }
 
 async fn a_lane_is_stuck_unless_its_first_message_has_its_turn<DB: TestDatabase>(

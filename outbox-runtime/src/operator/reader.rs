@@ -125,6 +125,10 @@ impl Service {
         read!(self, receipts(ids))
     }
 
+    pub(super) async fn cancelled_jobs(&self, ids: &[Uuid]) -> Result<Vec<(String, Uuid)>> {
+        read!(self, cancelled_jobs(ids))
+    }
+
     pub(super) async fn calls_of_messages(&self, ids: &[Uuid]) -> Result<Vec<CallRow>> {
         read!(self, calls_of_messages(ids))
     }

@@ -38,7 +38,7 @@ statements! {
     incident_see_all move_calls_read move_calls_write move_discarded_read move_keys_read move_keys_write move_missing
     move_removed_read move_removed_write move_sagas_read move_sagas_write move_state move_streams_read move_streams_write
     pause_add pause_end pause_instances replay_held replay_release replay_state running_add running_clear running_read
-    cancel_begin cancel_call cancel_finish cancel_kept cancel_limit cancel_none cancel_remove cancel_unlimit
+    cancel_begin cancel_call cancel_finish cancel_kept cancel_limit cancel_none cancel_read cancel_remove cancel_unlimit
     handlers_differ handlers_store job_events job_lock_running job_states
     #[cfg(feature = "sequences")] sequence_advance
     #[cfg(feature = "sequences")] sequence_early

@@ -15,7 +15,7 @@ impl Error {
     /// | status | error |
     /// |---|---|
     /// | 404 | the aggregate does not exist |
-    /// | 409 | an id or a unique value is taken, a version conflict, or the same request is still running |
+    /// | 409 | an id or a unique value is taken, a version conflict, the same request is still running, or a job can't be cancelled |
     /// | 412 | the client has seen another version |
     /// | 413 | an event is too large |
     /// | 422 | an invalid context, idempotency key or scheduled time, or a key that was used with another body |
@@ -43,6 +43,7 @@ impl Error {
                 ..
             } if source.is_unique_violation() => EXISTS,
             Error::VersionConflict { .. } => (409, "another request has changed it; try again"),
+            Error::CancelRefused(_) => (409, "it can't be cancelled"),
             Error::Once(OnceError::InProgress { .. }) => (409, "try again later"),
             Error::Once(OnceError::KeyReused { .. }) => {
                 (422, "the Idempotency-Key was used with another body")

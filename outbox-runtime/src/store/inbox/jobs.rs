@@ -158,6 +158,18 @@ impl Store {
         query.has_rows(connection).await
     }
 
+    /// Those of the messages that were cancelled, each after its consumer.
+    pub(crate) async fn cancelled_jobs(
+        &self,
+        connection: &mut dyn Session,
+        ids: &[Uuid],
+    ) -> SqlResult<Vec<(String, Uuid)>> {
+        if ids.is_empty() || !self.has_cancellations(connection).await? {
+            return Ok(Vec::new());
+        }
+        self.sql.cancel_read.query().bind(ids).all(connection).await
+    }
+
     /// Removes the cancellations whose keys retention has removed.
     pub(crate) async fn remove_cancellations(&self, connection: &mut dyn Session) -> SqlResult<()> {
         self.sql.cancel_remove.query().run(connection).await

@@ -51,6 +51,8 @@ pub enum DeliveryState {
     KeyRemoved,
     /// The broker has lost it, or the consumer is behind. See also [`EventDelivery::may_be_duplicate`].
     Missing,
+    /// The service has [cancelled](crate::jobs) it.
+    Cancelled,
 }
 
 /// An event at one consumer.
@@ -136,6 +138,7 @@ pub(super) struct Inbox<'a> {
     pub(super) database: &'a Database,
     pub(super) subscriptions: Vec<Subscription>,
     pub(super) receipts: BTreeMap<MessageId, Vec<Receipt>>,
+    cancelled: Vec<(String, Uuid)>,
 }
 
 impl<'a> Inbox<'a> {
@@ -152,13 +155,16 @@ impl<'a> Inbox<'a> {
             database,
             subscriptions: database.read(|reader| reader.subscriptions()).await?,
             receipts,
+            cancelled: database.read(|reader| reader.cancelled_jobs(ids)).await?,
         })
     }
 
     /// The consumers that have a row for the message.
     pub(super) fn received(&self, id: MessageId) -> Vec<EventDelivery> {
         let deliveries = self.receipts_of(id).map(|receipt| {
+            let job = (receipt.consumer.clone(), id.as_uuid());
             let state = match receipt.is_discarded {
+                None if self.cancelled.contains(&job) => DeliveryState::Cancelled,
                 None => DeliveryState::Handled,
                 Some(false) => DeliveryState::Parked,
                 Some(true) => DeliveryState::Discarded,

@@ -206,6 +206,7 @@ impl EventDelivery {
                 let delay = self.at.and_then(|at| (at - step.at).try_into().ok());
                 return format!("handled after {}", duration(delay.unwrap_or_default()));
             }
+            (DeliveryState::Cancelled, _) => "cancelled",
             (_, Some(message)) => {
                 let state = progress.unwrap_or(message.state.as_str());
                 return format!("{state}, message {}", message.id);

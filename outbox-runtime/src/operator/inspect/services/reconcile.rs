@@ -55,7 +55,7 @@ pub struct ConsumerTotals {
     pub handled: u64,
     /// Dead, retrying and waiting events.
     pub parked: u64,
-    /// Discarded events.
+    /// Discarded events, and cancelled jobs.
     pub discarded: u64,
     /// Events within the grace period.
     pub in_flight: u64,
@@ -197,7 +197,7 @@ impl ConsumerTotals {
         match delivery.state {
             DeliveryState::Handled | DeliveryState::Duplicate => self.handled += 1,
             DeliveryState::Parked => self.parked += 1,
-            DeliveryState::Discarded => self.discarded += 1,
+            DeliveryState::Discarded | DeliveryState::Cancelled => self.discarded += 1,
             DeliveryState::InFlight => self.in_flight += 1,
             DeliveryState::RegisteredLater => self.registered_later += 1,
             DeliveryState::KeyRemoved => self.key_removed += 1,

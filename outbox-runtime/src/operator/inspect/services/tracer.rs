@@ -294,7 +294,10 @@ impl<'a> Tracer<'a> {
                     name: call.name.clone(),
                     state: call.state.as_str(),
                 };
-                delivery.calls = calls.iter().filter(is_own).map(traced).collect();
+                // A cancellation settles its call, but no operator has done that.
+                if delivery.state != DeliveryState::Cancelled {
+                    delivery.calls = calls.iter().filter(is_own).map(traced).collect();
+                }
                 step.deliveries.push(delivery);
             }
         }

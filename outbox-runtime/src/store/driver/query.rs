@@ -1,4 +1,4 @@
-//! Runs a statement: `statement.query().bind(value).all(connection)`.
+//! Runs a statement: `statement.bind(value).all(connection)`, or `statement.query().all(connection)` without values.
 
 use std::sync::Arc;
 
@@ -40,6 +40,11 @@ impl Statement {
             values: Vec::new(),
             is_cached: true,
         }
+    }
+
+    /// Begins a query with its first value.
+    pub(in crate::store) fn bind<'a>(&'a self, value: impl Into<Value<'a>>) -> Query<'a> {
+        self.query().bind(value)
     }
 
     /// The statement for sqlx. The code of a database uses sqlx directly where each message counts.

@@ -41,7 +41,7 @@ impl Store {
             Probe::EventFrom => "event_from",
             Probe::EntryUpTo => "entry_up_to",
         };
-        let query = self.sql.activity_probes.query().bind(name).bind(ids);
+        let query = self.sql.activity_probes.bind(name).bind(ids);
         let rows: Vec<(i64, (i64, i64))> = query.all(connection).await?;
         Ok(rows.into_iter().collect())
     }
@@ -92,7 +92,7 @@ impl Store {
         length: i64,
         most: i64,
     ) -> SqlResult<Vec<(i64, String, i64, i64)>> {
-        let query = self.sql.activity_handled.query().bind(ends).bind(length);
+        let query = self.sql.activity_handled.bind(ends).bind(length);
         query.bind(most).all(connection).await
     }
 
@@ -106,7 +106,7 @@ impl Store {
             ("after", Value::integers(intervals.iter().map(|one| one.0))),
             ("up_to", Value::integers(intervals.iter().map(|one| one.1))),
         ]);
-        let query = self.sql.activity_journal.query().bind(rows);
+        let query = self.sql.activity_journal.bind(rows);
         query.all(connection).await
     }
 }

@@ -38,12 +38,11 @@ impl Store {
             let query = self
                 .sql
                 .recurring_payloads
-                .query()
                 .bind(before)
                 .bind(RECURRING_ROWS);
             return query.bind(MAX_PAYLOAD_BYTES).all(connection).await;
         }
-        let query = self.sql.payload_page.query().bind(table).bind(before);
+        let query = self.sql.payload_page.bind(table).bind(before);
         let query = query.bind(PAGE_ROWS).bind(PAGE_BYTES);
         query.bind(MAX_PAYLOAD_BYTES).all(connection).await
     }

@@ -93,7 +93,6 @@ impl Store {
         let query = self
             .sql
             .republish_find
-            .query()
             .bind(request.after)
             .bind(request.up_to)
             .bind(request.limit)
@@ -117,7 +116,6 @@ impl Store {
         let query = self
             .sql
             .republish_copy
-            .query()
             .bind(events.ids)
             .bind(&headers)
             .bind(events.note.run)

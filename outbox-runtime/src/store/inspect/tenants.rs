@@ -44,7 +44,7 @@ impl Store {
         if self.newest_migration(connection).await? < TENANCY_MIGRATION {
             return Ok(());
         }
-        let query = self.sql.tenancy_store.query().bind(&tenants.header);
+        let query = self.sql.tenancy_store.bind(&tenants.header);
         query.bind(&tenants.default).run(connection).await
     }
 
@@ -55,7 +55,7 @@ impl Store {
         tenants: &Tenants,
         ids: &[i64],
     ) -> SqlResult<BTreeMap<i64, String>> {
-        let query = self.sql.parked_headers.query().bind(ids);
+        let query = self.sql.parked_headers.bind(ids);
         let rows: Vec<ParkedHeaders> = query.all(connection).await?;
         Ok(rows
             .iter()
@@ -70,7 +70,7 @@ impl Store {
         tenants: &Tenants,
         (cause, consumer, waits_for): &(i64, String, String),
     ) -> SqlResult<BTreeMap<i64, String>> {
-        let query = self.sql.parked_cause_ids.query().bind(*cause);
+        let query = self.sql.parked_cause_ids.bind(*cause);
         let ids: Vec<Option<i64>> = query.bind(consumer).bind(waits_for).all(connection).await?;
         let ids = Vec::from_iter(ids.into_iter().flatten());
         self.parked_tenants(connection, tenants, &ids).await
@@ -84,7 +84,7 @@ impl Store {
         from: &str,
         most: usize,
     ) -> SqlResult<Vec<(String, Option<String>)>> {
-        let query = self.sql.recurring_headers.query().bind(from).bind(most);
+        let query = self.sql.recurring_headers.bind(from).bind(most);
         let rows: Vec<(String, Option<String>)> = query.all(connection).await?;
         let tenant = |json: String| Some(tenants.named_in(&read_headers(&json).ok()?)?.to_owned());
         Ok(rows

@@ -193,8 +193,8 @@ impl Store {
         connection: &mut dyn Session,
         group: &str,
     ) -> SqlResult<Vec<PartitionPositions>> {
-        let query = self.sql.subscription_positions.query();
-        query.bind(group).all(connection).await
+        let query = self.sql.subscription_positions.bind(group);
+        query.all(connection).await
     }
 
     /// The transaction must have locked these partitions. Without any, it runs no statement.
@@ -215,8 +215,8 @@ impl Store {
             ("partition", partitions),
             ("ahead", texts.as_slice().into()),
         ]);
-        let query = self.sql.subscription_ahead.query();
-        query.bind(group).bind(rows).run(connection).await
+        let query = self.sql.subscription_ahead.bind(group).bind(rows);
+        query.run(connection).await
     }
 
     /// Reads up to [`MAX_COUNTED_EVENTS`] rows above the lowest of these positions, each of which has its partition.
@@ -229,7 +229,7 @@ impl Store {
         let partitions = Value::integers(positions.iter().map(|one| i64::from(one.0)));
         let positions = Value::integers(positions.iter().map(|one| one.1));
         let rows = Value::Rows(vec![("partition", partitions), ("position", positions)]);
-        let query = self.sql.subscription_above.query().bind(lowest);
+        let query = self.sql.subscription_above.bind(lowest);
         let query = query.bind(MAX_COUNTED_EVENTS).bind(rows);
         query.all(connection).await.map(UnreadEvents)
     }

@@ -472,7 +472,7 @@ pub trait RelayStore: Dialect {
 impl Store {
     /// Counts up to `most` events above the lowest position, without locks.
     pub async fn backlog(&self, connection: &mut dyn Session, most: u32) -> SqlResult<Backlog> {
-        let query = self.sql.backlog.query().bind(most);
+        let query = self.sql.backlog.bind(most);
         query.one(connection).await
     }
 }

@@ -216,7 +216,6 @@ impl Store {
         let query = self
             .sql
             .log_state
-            .query()
             .bind(Value::Table(&self.names, "outbox_message"))
             .bind(anchor.map(|anchor| anchor.up_to))
             .bind(anchor.map(|anchor| anchor.id))
@@ -241,10 +240,10 @@ impl Store {
 
     /// Lowers the positions of locked shards and of subscriptions to `after`, and makes their owners acquire them again.
     pub(crate) async fn rewind(&self, connection: &mut dyn Session, after: i64) -> SqlResult<()> {
-        let query = self.sql.log_rewind.query().bind(after);
+        let query = self.sql.log_rewind.bind(after);
         query.run(connection).await?;
         if self.has_subscriptions(connection).await? {
-            let query = self.sql.subscription_rewind.query().bind(after);
+            let query = self.sql.subscription_rewind.bind(after);
             query.run(connection).await?;
         }
         Ok(())
@@ -258,7 +257,7 @@ impl Store {
         after: i64,
         find_old: bool,
     ) -> SqlResult<(i64, i64, Option<i64>)> {
-        let query = self.sql.log_doubtful.query().bind(after).bind(find_old);
+        let query = self.sql.log_doubtful.bind(after).bind(find_old);
         query.one(connection).await
     }
 
@@ -277,7 +276,7 @@ impl Store {
         kind: &str,
         detail: &str,
     ) -> SqlResult<()> {
-        let query = self.sql.incident_open.query().bind(kind).bind(detail);
+        let query = self.sql.incident_open.bind(kind).bind(detail);
         query.run(connection).await
     }
 
@@ -287,7 +286,7 @@ impl Store {
         connection: &mut dyn Session,
         kind: &str,
     ) -> SqlResult<()> {
-        let query = self.sql.incident_close.query().bind(kind);
+        let query = self.sql.incident_close.bind(kind);
         query.run(connection).await
     }
 
@@ -298,7 +297,7 @@ impl Store {
         kind: &str,
         last_seen: &str,
     ) -> SqlResult<()> {
-        let query = self.sql.incident_see.query().bind(kind).bind(last_seen);
+        let query = self.sql.incident_see.bind(kind).bind(last_seen);
         query.run(connection).await
     }
 
@@ -331,7 +330,6 @@ impl Store {
         let query = self
             .sql
             .inbox_missing
-            .query()
             .bind(commits)
             .bind(Value::Table(&self.names, "inbox_message"));
         query.one(connection).await

@@ -92,8 +92,8 @@ impl Store {
         event_types: &BTreeSet<String>,
     ) -> SqlResult<()> {
         let event_types = Value::texts(event_types.iter().map(String::as_str));
-        let query = self.sql.subscribers_record.query();
-        query.bind(group).bind(event_types).run(connection).await
+        let query = self.sql.subscribers_record.bind(group).bind(event_types);
+        query.run(connection).await
     }
 
     /// Removes the event types of a recorded group that no running relay serves and that were not seen for this time.
@@ -104,12 +104,7 @@ impl Store {
         group: &str,
         unseen_for: Duration,
     ) -> SqlResult<bool> {
-        let query = self
-            .sql
-            .subscribers_end
-            .query()
-            .bind(group)
-            .bind(unseen_for);
+        let query = self.sql.subscribers_end.bind(group).bind(unseen_for);
         Ok(query.count_changes(connection).await? > 0)
     }
 }

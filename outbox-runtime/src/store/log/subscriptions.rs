@@ -110,7 +110,6 @@ impl Store {
         let table = Value::Table(&self.names, "outbox_start");
         self.sql
             .subscription_exists
-            .query()
             .bind(table)
             .one(connection)
             .await
@@ -136,12 +135,12 @@ impl Store {
         connection: &mut dyn Session,
         name: &ReaderName,
     ) -> SqlResult<()> {
-        let query = self.sql.subscription_add.query();
-        query
+        let query = self
+            .sql
+            .subscription_add
             .bind(&name.group)
-            .bind(&name.consumer)
-            .run(connection)
-            .await
+            .bind(&name.consumer);
+        query.run(connection).await
     }
 
     /// The consumers of a group that read or have read the history, and an empty name for the group.
@@ -150,8 +149,8 @@ impl Store {
         connection: &mut dyn Session,
         group: &str,
     ) -> SqlResult<Vec<String>> {
-        let query = self.sql.subscription_consumers.query();
-        query.bind(group).all(connection).await
+        let query = self.sql.subscription_consumers.bind(group);
+        query.all(connection).await
     }
 
     pub(crate) async fn last_event_id(&self, connection: &mut dyn Session) -> SqlResult<i64> {
@@ -168,7 +167,6 @@ impl Store {
         let query = self
             .sql
             .subscription_lock
-            .query()
             .bind(&name.group)
             .bind(&name.consumer);
         query.bind(partitions).all(connection).await
@@ -191,7 +189,6 @@ impl Store {
         let query = self
             .sql
             .subscription_take_over
-            .query()
             .bind(&name.group)
             .bind(&name.consumer);
         query
@@ -229,7 +226,6 @@ impl Store {
         let query = self
             .sql
             .subscription_advance
-            .query()
             .bind(&name.group)
             .bind(&name.consumer);
         let query = query.bind(Value::Table(&self.names, "outbox_message"));
@@ -256,7 +252,6 @@ impl Store {
         let query = self
             .sql
             .subscription_join
-            .query()
             .bind(&name.group)
             .bind(&name.consumer);
         let query = query.bind(i64::from(history.partition)).bind(group_epoch);
@@ -273,7 +268,6 @@ impl Store {
         let query = self
             .sql
             .subscription_joined
-            .query()
             .bind(&name.group)
             .bind(&name.consumer);
         Ok(query.one::<i64>(connection).await? == i64::from(PARTITIONS))
@@ -287,7 +281,6 @@ impl Store {
     ) -> SqlResult<Vec<(i16, Option<i64>, i64)>> {
         self.sql
             .subscription_lowest
-            .query()
             .bind(group)
             .all(connection)
             .await
@@ -306,7 +299,6 @@ impl Store {
         let query = self
             .sql
             .subscription_unread
-            .query()
             .bind(group)
             .bind(partition.map(i64::from));
         let query = query
@@ -323,12 +315,7 @@ impl Store {
         name: &str,
         can_be_group: bool,
     ) -> SqlResult<bool> {
-        let query = self
-            .sql
-            .subscription_forget
-            .query()
-            .bind(name)
-            .bind(can_be_group);
+        let query = self.sql.subscription_forget.bind(name).bind(can_be_group);
         Ok(self.has_subscriptions(connection).await? && query.count_changes(connection).await? > 0)
     }
 }

@@ -110,7 +110,6 @@ async fn reserve(
         .await?;
     let query = own
         .table_next_ids
-        .query()
         .bind(&table.name)
         .bind(table.schema.as_deref().or(database.as_deref()));
     let last: i64 = query

@@ -31,7 +31,6 @@ pub(super) async fn write_events(
         let query = store
             .own
             .request_answer
-            .query()
             .bind(request.id)
             .bind(request.fingerprint);
         let stored = query

@@ -72,7 +72,7 @@ impl InboxStore for MySql {
         taken: Option<(&str, &TakenMessage)>,
     ) -> SqlResult<bool> {
         let (consumer, key) = (reservation.consumer, reservation.idempotency_key);
-        let undo = store.own.inbox_undo.query().bind(consumer).bind(key);
+        let undo = store.own.inbox_undo.bind(consumer).bind(key);
         let is_undone = undo
             .bind(reservation.token)
             .count_changes(connection)
@@ -84,7 +84,7 @@ impl InboxStore for MySql {
                 ..MessageToPark::untried(consumer, Some(key), &taken.message)
             };
             Self::park_message(connection, store, to_park).await?;
-            let restore = store.own.parked_restore.query().bind(consumer).bind(lane);
+            let restore = store.own.parked_restore.bind(consumer).bind(lane);
             restore
                 .bind(reservation.metadata.message_id.as_uuid())
                 .bind(taken.id)

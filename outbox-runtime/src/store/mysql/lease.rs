@@ -21,7 +21,6 @@ impl LeaseStore for MySql {
         let sql = &store.own;
         let renew = sql
             .lease_renew
-            .query()
             .bind(owner)
             .bind(lease)
             .bind(report.published)
@@ -33,19 +32,14 @@ impl LeaseStore for MySql {
         if renew.count_changes(connection).await? == 0 {
             return Ok(None);
         }
-        let expired: Vec<(Uuid, String)> = sql
-            .lease_expired
-            .query()
-            .bind(owner)
-            .all(connection)
-            .await?;
+        let expired: Vec<(Uuid, String)> = sql.lease_expired.bind(owner).all(connection).await?;
         let has_expired = expired.iter().any(|one| one.1 != Role::Retention.as_str());
         for (other, _) in expired {
             store.end_lease(connection, other).await?;
         }
-        let others = sql.lease_others.query().bind(owner).one(connection).await?;
-        let shards = sql.relay_owned.query().bind(owner).all(connection).await?;
-        let partitions = sql.partition_owned.query().bind(owner);
+        let others = sql.lease_others.bind(owner).one(connection).await?;
+        let shards = sql.relay_owned.bind(owner).all(connection).await?;
+        let partitions = sql.partition_owned.bind(owner);
         Ok(Some(Renewal {
             shards,
             partitions: partition_numbers::<i64>(partitions.all(connection).await?),

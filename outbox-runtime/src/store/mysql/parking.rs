@@ -29,7 +29,6 @@ impl ParkingStore for MySql {
         store
             .own
             .relay_lock
-            .query()
             .bind(instance)
             .bind(shard_rows(shards))
             .all(connection)
@@ -52,7 +51,6 @@ impl ParkingStore for MySql {
         let (sql, columns) = (&store.own, ParkedColumns::of(&to_park));
         let check = sql
             .park_check
-            .query()
             .bind(to_park.consumer)
             .bind(to_park.idempotency_key);
         match check
@@ -73,17 +71,12 @@ impl ParkingStore for MySql {
                 "a parked message must have at most {limit} bytes, got {size}; raise max_allowed_packet"
             )));
         }
-        let hold = sql
-            .park_hold
-            .query()
-            .bind(to_park.consumer)
-            .bind(&columns.lane);
+        let hold = sql.park_hold.bind(to_park.consumer).bind(&columns.lane);
         let has_lane = hold.has_rows(connection).await?;
         let message = columns.bind_message(&to_park, sql.park_message.query());
         let id: i64 = message.one(connection).await?;
         if let Some(failure) = to_park.failure {
             sql.parked_attempt
-                .query()
                 .bind(id)
                 .bind(1_i64)
                 .bind(&failure.cause)
@@ -128,7 +121,6 @@ impl ParkingStore for MySql {
             let query = store
                 .own
                 .parked_due_lanes
-                .query()
                 .bind(consumer)
                 .bind(request.most)
                 .bind(readable)
@@ -149,7 +141,7 @@ impl ParkingStore for MySql {
         consumer: &str,
         lane: &str,
     ) -> SqlResult<TakeResult> {
-        let query = store.own.parked_take.query().bind(consumer).bind(lane);
+        let query = store.own.parked_take.bind(consumer).bind(lane);
         match query.rows::<Self>(connection).await?.first() {
             Some(row) => into_take_result(decode(row)?, || reading::read_columns(row, 8)),
             None => Ok(TakeResult::Busy),
@@ -167,7 +159,6 @@ impl ParkingStore for MySql {
             let query = store
                 .own
                 .parked_failed
-                .query()
                 .bind(one.id)
                 .bind(one.attempts)
                 .bind(failure.delay())
@@ -184,7 +175,6 @@ impl ParkingStore for MySql {
                     store
                         .own
                         .parked_own_lane
-                        .query()
                         .bind(one.id)
                         .bind(lane)
                         .run(connection)
@@ -204,7 +194,6 @@ impl ParkingStore for MySql {
         store
             .own
             .parked_lock_lanes
-            .query()
             .bind(lane_rows(consumer, lanes))
             .all(connection)
             .await
@@ -221,7 +210,6 @@ impl DeadLetterStore for MySql {
         store
             .own
             .parked_behind
-            .query()
             .bind(ids)
             .bind(most)
             .all(connection)
@@ -234,13 +222,7 @@ impl DeadLetterStore for MySql {
         ids: &[i64],
     ) -> SqlResult<Vec<i64>> {
         connection.execute(LIMIT_IDLE_TIME).await?;
-        store
-            .own
-            .parked_lock
-            .query()
-            .bind(ids)
-            .all(connection)
-            .await
+        store.own.parked_lock.bind(ids).all(connection).await
     }
 
     async fn change_parked(
@@ -253,7 +235,6 @@ impl DeadLetterStore for MySql {
         let query = store
             .own
             .parked_change
-            .query()
             .bind(ids)
             .bind(note.run)
             .bind(action.as_str());

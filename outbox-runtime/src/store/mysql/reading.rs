@@ -83,7 +83,6 @@ async fn find(
     let query = store
         .own
         .relay_read
-        .query()
         .bind(ranges(
             request
                 .gaps
@@ -114,7 +113,6 @@ pub(super) async fn due_events(
     let query = store
         .own
         .parked_due_events
-        .query()
         .bind(request.shards.bits())
         .bind(request.lanes)
         .bind(request.behind)
@@ -150,7 +148,6 @@ async fn fetch(
     let mut rows = BTreeMap::new();
     for ids in ids.chunks(256) {
         for row in statement
-            .query()
             .bind(ids)
             .bind(largest)
             .rows::<MySql>(connection)

@@ -42,7 +42,6 @@ impl RelayStore for MySql {
         let uncommitted = store
             .own
             .slot_uncommitted
-            .query()
             .bind(ranges(gaps.iter().copied()));
         let uncommitted: Vec<i64> = uncommitted.all(connection).await?;
         let held = (0..SLOTS)
@@ -67,7 +66,6 @@ impl RelayStore for MySql {
             let query = store
                 .own
                 .relay_journal
-                .query()
                 .bind(instance)
                 .bind(entry.from)
                 .bind(entry.to);
@@ -76,7 +74,6 @@ impl RelayStore for MySql {
         let query = store
             .own
             .relay_advance
-            .query()
             .bind(instance)
             .bind(shard_rows(shards));
         let owned = query

@@ -33,7 +33,6 @@ pub(super) async fn require(
     let query = store
         .own
         .log_require
-        .query()
         .bind(anchor.up_to)
         .bind(anchor.id)
         .bind(anchor.message_id);
@@ -62,7 +61,6 @@ impl RestoreStore for MySql {
         let query = store
             .own
             .log_engines
-            .query()
             .bind(&*tables)
             .bind(store.names.schema());
         for (table, engine) in query.all::<(String, String)>(connection).await? {
@@ -96,7 +94,6 @@ impl RestoreStore for MySql {
         let query = store
             .own
             .check_privileges
-            .query()
             .bind(&*tables)
             .bind(store.names.schema());
         let tables: Vec<(String, String, bool, String)> = query.all(connection).await?;

@@ -16,12 +16,7 @@ impl ScheduleStore for MySql {
             return Box::pin(cancel_joined(connection, store, event_type, keys)).await;
         }
         for _ in 0..MAX_CANCELLATIONS {
-            let query = store
-                .own
-                .scheduled_cancel
-                .query()
-                .bind(event_type)
-                .bind(keys);
+            let query = store.own.scheduled_cancel.bind(event_type).bind(keys);
             let response = query.send(connection).await?;
             // If another transaction has deleted the row, only a new query sees its replacement.
             if response.rows_affected > 0 || response.rows.is_empty() {
@@ -36,13 +31,7 @@ impl ScheduleStore for MySql {
         store: &TypedStore<Self>,
         most: i64,
     ) -> SqlResult<MovedEvents> {
-        let response = store
-            .own
-            .scheduled_move
-            .query()
-            .bind(most)
-            .send(connection)
-            .await?;
+        let response = store.own.scheduled_move.bind(most).send(connection).await?;
         Ok(MovedEvents {
             taken: response.rows.len() as u64,
             stored: response.rows_affected,
@@ -73,12 +62,7 @@ async fn cancel_joined(
     for keys in [Vec::from_iter(found), all] {
         let mut deleted = 0;
         for (event_type, key) in keys {
-            let query = store
-                .own
-                .scheduled_delete
-                .query()
-                .bind(event_type)
-                .bind(key);
+            let query = store.own.scheduled_delete.bind(event_type).bind(key);
             deleted += query.count_changes(connection).await?;
         }
         if deleted > 0 {

@@ -10,7 +10,7 @@ impl DeadLetterStore for Postgres {
         ids: &[i64],
         most: i64,
     ) -> SqlResult<Vec<(i64, i64)>> {
-        let query = store.own.sql.parked_behind.query().bind(ids).bind(most);
+        let query = store.own.sql.parked_behind.bind(ids).bind(most);
         query.all(connection).await
     }
 
@@ -24,12 +24,8 @@ impl DeadLetterStore for Postgres {
             .execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED")
             .await?;
         let sql = &store.own.sql;
-        sql.parked_lock_shards
-            .query()
-            .bind(ids)
-            .run(connection)
-            .await?;
-        sql.parked_lock.query().bind(ids).all(connection).await
+        sql.parked_lock_shards.bind(ids).run(connection).await?;
+        sql.parked_lock.bind(ids).all(connection).await
     }
 
     async fn change_parked(
@@ -44,7 +40,6 @@ impl DeadLetterStore for Postgres {
             OperatorAction::Discard => &store.own.sql.parked_discard,
         };
         let query = statement
-            .query()
             .bind(ids)
             .bind(note.run)
             .bind(note.operator)

@@ -43,7 +43,6 @@ impl ParkingStore for Postgres {
             .own
             .sql
             .parked_due_events
-            .query()
             .bind(request.shards.bits())
             .bind(request.lanes)
             .bind(request.behind)
@@ -136,7 +135,6 @@ impl ParkingStore for Postgres {
             .own
             .sql
             .parked_due_lanes
-            .query()
             .bind(request.consumers)
             .bind(request.most)
             .bind(request.with_newest)
@@ -156,7 +154,7 @@ impl ParkingStore for Postgres {
         consumer: &str,
         lane: &str,
     ) -> SqlResult<TakeResult> {
-        let query = store.own.sql.parked_take.query().bind(consumer).bind(lane);
+        let query = store.own.sql.parked_take.bind(consumer).bind(lane);
         match query.rows::<Postgres>(connection).await?.first() {
             Some(row) => into_take_result(decode(row)?, || read_columns(row, 8)),
             None => Ok(TakeResult::Busy),
@@ -173,7 +171,6 @@ impl ParkingStore for Postgres {
             .own
             .sql
             .call_claim_new
-            .query()
             .bind(Value::integers(calls.iter().map(|one| one.parked_id)))
             .bind(Value::Uuids(rows().map(|row| row.message_id).collect()))
             .bind(Value::texts(rows().map(|row| &*row.name)))
@@ -198,7 +195,6 @@ impl ParkingStore for Postgres {
             .own
             .sql
             .call_answer_new
-            .query()
             .bind(Value::integers(answers.iter().map(|one| one.call_id)))
             .bind(Value::Uuids(answers.iter().map(|one| one.key).collect()))
             .bind(Value::texts(answers.iter().map(|one| &*one.answer)))
@@ -220,7 +216,6 @@ impl ParkingStore for Postgres {
             .own
             .sql
             .parked_failed
-            .query()
             .bind(Value::integers(all().map(|one| one.id)))
             .bind(Value::integers(all().map(|one| i64::from(one.attempts))))
             .bind(Value::durations(failures().map(ParkedFailure::delay)))
@@ -240,8 +235,12 @@ impl ParkingStore for Postgres {
         consumer: &str,
         lanes: &[&str],
     ) -> SqlResult<Vec<String>> {
-        let query = store.own.sql.parked_lock_lanes.query();
-        query.bind(lane_rows(consumer, lanes)).all(connection).await
+        let query = store
+            .own
+            .sql
+            .parked_lock_lanes
+            .bind(lane_rows(consumer, lanes));
+        query.all(connection).await
     }
 }
 

@@ -48,7 +48,6 @@ impl RestoreStore for Postgres {
             .own
             .sql
             .log_settings
-            .query()
             .bind(Value::Table(&store.names, LOG))
             .bind(Value::Table(&store.names, "outbox_scheduled"));
         query.all(connection).await
@@ -67,7 +66,7 @@ impl RestoreStore for Postgres {
         store: &TypedStore<Self>,
         after: i64,
     ) -> SqlResult<()> {
-        let query = store.own.sql.log_backfill.query().bind(after);
+        let query = store.own.sql.log_backfill.bind(after);
         query.run(connection).await
     }
 }

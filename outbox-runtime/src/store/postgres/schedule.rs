@@ -11,13 +11,7 @@ impl ScheduleStore for Postgres {
         keys: &[String],
     ) -> SqlResult<bool> {
         for _ in 0..MAX_CANCELLATIONS {
-            let query = store
-                .own
-                .sql
-                .scheduled_cancel
-                .query()
-                .bind(event_type)
-                .bind(keys);
+            let query = store.own.sql.scheduled_cancel.bind(event_type).bind(keys);
             let (is_cancelled, was_visible): (bool, bool) = query.one(connection).await?;
             // If another transaction has deleted the row, only a new statement sees its replacement.
             if is_cancelled || !was_visible {
@@ -32,7 +26,7 @@ impl ScheduleStore for Postgres {
         store: &TypedStore<Self>,
         most: i64,
     ) -> SqlResult<MovedEvents> {
-        let query = store.own.sql.scheduled_move.query().bind(most);
+        let query = store.own.sql.scheduled_move.bind(most);
         let (taken, stored): (i64, i64) = query.one(connection).await?;
         Ok(MovedEvents {
             taken: taken.unsigned_abs(),

@@ -11,7 +11,7 @@ impl DeadLetterStore for Sqlite {
     ) -> SqlResult<Vec<(i64, i64)>> {
         let mut pairs = Vec::new();
         for &id in ids {
-            let query = store.own.parked_behind.query().bind(id).bind(most);
+            let query = store.own.parked_behind.bind(id).bind(most);
             let behind: Vec<i64> = query.all(connection).await?;
             pairs.extend(behind.into_iter().map(|behind| (id, behind)));
         }
@@ -24,13 +24,7 @@ impl DeadLetterStore for Sqlite {
         store: &TypedStore<Self>,
         ids: &[i64],
     ) -> SqlResult<Vec<i64>> {
-        store
-            .own
-            .parked_lock
-            .query()
-            .bind(ids)
-            .all(connection)
-            .await
+        store.own.parked_lock.bind(ids).all(connection).await
     }
 
     async fn change_parked(
@@ -43,7 +37,6 @@ impl DeadLetterStore for Sqlite {
         let sql = &store.own;
         let note = sql
             .parked_note
-            .query()
             .bind(ids)
             .bind(note.run)
             .bind(action.as_str())
@@ -51,9 +44,9 @@ impl DeadLetterStore for Sqlite {
             .bind(note.reason);
         let noted = note.count_changes(connection).await?;
         // When the first message of a lane is discarded, the next one is due.
-        sql.parked_requeue.query().bind(ids).run(connection).await?;
+        sql.parked_requeue.bind(ids).run(connection).await?;
         if action == OperatorAction::Discard {
-            sql.parked_discard.query().bind(ids).run(connection).await?;
+            sql.parked_discard.bind(ids).run(connection).await?;
         }
         Ok(noted)
     }

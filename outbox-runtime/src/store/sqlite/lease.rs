@@ -19,12 +19,11 @@ impl LeaseStore for Sqlite {
         health: HealthReport<'_>,
     ) -> SqlResult<Option<Renewal>> {
         let sql = &store.own;
-        let remove = sql.lease_remove_ended.query().bind(owner);
+        let remove = sql.lease_remove_ended.bind(owner);
         let roles: Vec<String> = remove.all(connection).await?;
         let has_expired = roles.iter().any(|role| role != Role::Retention.as_str());
         let renew = sql
             .lease_renew
-            .query()
             .bind(owner)
             .bind(lease)
             .bind(report.published)
@@ -36,9 +35,9 @@ impl LeaseStore for Sqlite {
         if renew.count_changes(connection).await? == 0 {
             return Ok(None);
         }
-        let others = sql.lease_others.query().bind(owner).one(connection).await?;
-        let shards = sql.relay_owned.query().bind(owner).all(connection).await?;
-        let partitions = sql.partition_owned.query().bind(owner);
+        let others = sql.lease_others.bind(owner).one(connection).await?;
+        let shards = sql.relay_owned.bind(owner).all(connection).await?;
+        let partitions = sql.partition_owned.bind(owner);
         Ok(Some(Renewal {
             shards,
             partitions: partition_numbers::<i64>(partitions.all(connection).await?),

@@ -28,7 +28,7 @@ impl ParkingStore for Sqlite {
             .iter()
             .map(|lease| (lease.shard, lease.epoch, lease.parkings));
         let shards = json!(Vec::from_iter(shards)).to_string();
-        let query = store.own.relay_lock.query().bind(instance).bind(&shards);
+        let query = store.own.relay_lock.bind(instance).bind(&shards);
         query.all(connection).await
     }
 
@@ -40,7 +40,6 @@ impl ParkingStore for Sqlite {
         let first = store
             .own
             .parked_due_events
-            .query()
             .bind(request.shards.bits())
             .bind(request.lanes.min(request.most))
             .bind(request.bytes);
@@ -64,7 +63,6 @@ impl ParkingStore for Sqlite {
             let query = store
                 .own
                 .parked_behind_event
-                .query()
                 .bind(parked_id)
                 .bind(&lane)
                 .bind(behind)
@@ -91,7 +89,6 @@ impl ParkingStore for Sqlite {
         let columns = ParkedColumns::of(&to_park);
         let check = sql
             .park_check
-            .query()
             .bind(to_park.consumer)
             .bind(to_park.idempotency_key)
             .bind(metadata.message_id.as_uuid());
@@ -125,7 +122,6 @@ impl ParkingStore for Sqlite {
             let query = store
                 .own
                 .parked_due_lanes
-                .query()
                 .bind(consumer)
                 .bind(request.most)
                 .bind(&readable)
@@ -145,20 +141,14 @@ impl ParkingStore for Sqlite {
         consumer: &str,
         lane: &str,
     ) -> SqlResult<TakeResult> {
-        let query = store.own.parked_take.query().bind(consumer).bind(lane);
+        let query = store.own.parked_take.bind(consumer).bind(lane);
         let rows = query.rows::<Sqlite>(connection).await?;
         let Some(row) = rows.first() else {
             return Ok(TakeResult::Busy);
         };
         let columns: TakenColumns = decode(row)?;
         if let (Some(id), ..) = columns {
-            store
-                .own
-                .parked_delete
-                .query()
-                .bind(id)
-                .run(connection)
-                .await?;
+            store.own.parked_delete.bind(id).run(connection).await?;
         }
         into_take_result(columns, || read_columns(row, 8))
     }
@@ -173,7 +163,6 @@ impl ParkingStore for Sqlite {
         for one in failed {
             let update = sql
                 .parked_failed
-                .query()
                 .bind(one.id)
                 .bind(one.attempts)
                 .bind(one.failure.delay())
@@ -183,12 +172,12 @@ impl ParkingStore for Sqlite {
             }
             recorded += 1;
             if let Some(lane) = &one.own_lane {
-                let query = sql.parked_own_lane.query().bind(one.id).bind(lane);
+                let query = sql.parked_own_lane.bind(one.id).bind(lane);
                 query.run(connection).await?;
             }
             let attempt = one.attempts.saturating_add(1);
             record_failure(connection, store, one.id, attempt, &one.failure).await?;
-            let forget = sql.parked_forget.query().bind(one.id).bind(ATTEMPTS_KEPT);
+            let forget = sql.parked_forget.bind(one.id).bind(ATTEMPTS_KEPT);
             forget.run(connection).await?;
         }
         Ok(recorded)
@@ -213,9 +202,9 @@ async fn record_failure(
     failure: &ParkedFailure,
 ) -> SqlResult<()> {
     let sql = &store.own;
-    let cause = sql.parked_cause.query().bind(id).bind(failure.cause_id());
+    let cause = sql.parked_cause.bind(id).bind(failure.cause_id());
     cause.run(connection).await?;
-    let query = sql.parked_attempt.query().bind(id).bind(attempt);
+    let query = sql.parked_attempt.bind(id).bind(attempt);
     query.bind(&failure.cause).run(connection).await
 }
 

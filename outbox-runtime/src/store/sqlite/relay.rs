@@ -49,11 +49,7 @@ impl RelayStore for Sqlite {
         furthest: (i16, i64),
     ) -> SqlResult<ShardSet> {
         require(connection, store, anchor).await?;
-        let query = store
-            .own
-            .relay_went_back
-            .query()
-            .bind(i64::from(furthest.0));
+        let query = store.own.relay_went_back.bind(i64::from(furthest.0));
         if query.bind(furthest.1).has_rows(connection).await? {
             return Err(sqlx::Error::InvalidArgument(LOG_CHANGED.to_owned()));
         }

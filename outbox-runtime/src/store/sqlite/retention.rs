@@ -26,7 +26,6 @@ impl RetentionStore for Sqlite {
         let now: i64 = store.sql.now.query().one(connection).await?;
         // Inbox rows and discarded messages are selected only by their time.
         let see = see
-            .query()
             .bind(now.saturating_sub(as_millis(request.age)))
             .bind(request.after)
             .bind(request.floor)

@@ -10,12 +10,7 @@ impl ScheduleStore for Sqlite {
         keys: &[String],
     ) -> SqlResult<bool> {
         Self::check_transaction(&mut *connection).await?;
-        let query = store
-            .own
-            .scheduled_cancel
-            .query()
-            .bind(event_type)
-            .bind(keys);
+        let query = store.own.scheduled_cancel.bind(event_type).bind(keys);
         Ok(query.count_changes(connection).await? > 0)
     }
 
@@ -26,9 +21,9 @@ impl ScheduleStore for Sqlite {
     ) -> SqlResult<MovedEvents> {
         // Both statements must select the same rows, so the clock is read once.
         let now: i64 = store.sql.now.query().one(connection).await?;
-        let insert = store.own.scheduled_move.query().bind(now).bind(most);
+        let insert = store.own.scheduled_move.bind(now).bind(most);
         let stored = insert.count_changes(connection).await?;
-        let delete = store.own.scheduled_moved.query().bind(now).bind(most);
+        let delete = store.own.scheduled_moved.bind(now).bind(most);
         let taken = delete.count_changes(connection).await?;
         Ok(MovedEvents { taken, stored })
     }

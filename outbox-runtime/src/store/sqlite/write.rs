@@ -35,7 +35,7 @@ impl WriteStore for Sqlite {
             }
         }
         if let Some(AnswerRow { request, json }) = batch.answer.take() {
-            let query = store.own.request_answer.query().bind(request.id);
+            let query = store.own.request_answer.bind(request.id);
             let query = query.bind(request.fingerprint).bind(request.operation);
             let stored = query.bind(&json).run(connection).await;
             stored.map_err(Error::database("storing the answer to a request"))?;

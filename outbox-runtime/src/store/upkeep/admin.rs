@@ -304,7 +304,7 @@ impl Store {
         source: &str,
         routing: &str,
     ) -> SqlResult<()> {
-        let query = self.sql.routing_store.query().bind(source).bind(routing);
+        let query = self.sql.routing_store.bind(source).bind(routing);
         query.run(connection).await
     }
 
@@ -315,7 +315,7 @@ impl Store {
         producer: &str,
     ) -> Result<Vec<String>, Error> {
         let failed = |source| Error::database("reading the names of recent events")(source);
-        let query = self.sql.recent_event_types.query().bind(producer);
+        let query = self.sql.recent_event_types.bind(producer);
         query.all(connection).await.map_err(failed)
     }
 }

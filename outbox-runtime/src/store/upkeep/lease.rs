@@ -128,7 +128,6 @@ impl Store {
         let query = self
             .sql
             .lease_begin
-            .query()
             .bind(owner)
             .bind(role.as_str())
             .bind(lease)
@@ -143,7 +142,7 @@ impl Store {
         connection: &mut dyn Session,
         owner: Uuid,
     ) -> SqlResult<()> {
-        let query = self.sql.lease_end.query().bind(owner);
+        let query = self.sql.lease_end.bind(owner);
         query.run(connection).await
     }
 
@@ -159,7 +158,7 @@ impl Store {
         owner: Uuid,
         most: usize,
     ) -> SqlResult<Vec<ShardLease>> {
-        let query = self.sql.relay_acquire.query().bind(owner).bind(most);
+        let query = self.sql.relay_acquire.bind(owner).bind(most);
         query.all(connection).await
     }
 
@@ -177,7 +176,7 @@ impl Store {
             ),
             ("epoch", Value::integers(shards.iter().map(|one| one.1))),
         ]);
-        let query = self.sql.relay_release.query().bind(owner).bind(shards);
+        let query = self.sql.relay_release.bind(owner).bind(shards);
         query.run(connection).await
     }
 
@@ -187,11 +186,7 @@ impl Store {
         connection: &mut dyn Session,
         partitions: u16,
     ) -> SqlResult<bool> {
-        let query = self
-            .sql
-            .partition_vacant
-            .query()
-            .bind(i64::from(partitions));
+        let query = self.sql.partition_vacant.bind(i64::from(partitions));
         query.one(connection).await
     }
 
@@ -204,12 +199,11 @@ impl Store {
         most: usize,
     ) -> SqlResult<Vec<u16>> {
         let partitions = i64::from(partitions);
-        let add = self.sql.partition_add.query().bind(partitions);
+        let add = self.sql.partition_add.bind(partitions);
         add.run(connection).await?;
         let query = self
             .sql
             .partition_acquire
-            .query()
             .bind(owner)
             .bind(partitions)
             .bind(most);
@@ -224,12 +218,7 @@ impl Store {
         partitions: &[u16],
     ) -> SqlResult<()> {
         let partitions = Value::integers(partitions.iter().copied().map(i64::from));
-        let query = self
-            .sql
-            .partition_release
-            .query()
-            .bind(owner)
-            .bind(partitions);
+        let query = self.sql.partition_release.bind(owner).bind(partitions);
         query.run(connection).await
     }
 }

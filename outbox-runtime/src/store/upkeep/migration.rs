@@ -266,7 +266,7 @@ impl<DB: MigrationStore> TypedStore<DB> {
                 Value::integers(missing.iter().map(|one| id_of(one.1.as_deref()))),
             ),
         ]);
-        let query = self.sql.format_1_set_causes.query().bind(causes);
+        let query = self.sql.format_1_set_causes.bind(causes);
         query.count_changes(connection).await
     }
 
@@ -344,7 +344,6 @@ impl<DB: MigrationStore> TypedStore<DB> {
         let query = self
             .sql
             .migration_columns
-            .query()
             .bind(Value::Table(&self.names, "outbox_migration"));
         let columns: Vec<String> = query.all(connection).await?;
         if columns.is_empty() {
@@ -358,7 +357,7 @@ impl<DB: MigrationStore> TypedStore<DB> {
                 ..Applied::default()
             });
         }
-        let query = self.sql.migrations_applied.query().bind(known);
+        let query = self.sql.migrations_applied.bind(known);
         let (newest, needed, was_format_1, has_backlogs) = query.one(connection).await?;
         Ok(Applied {
             newest,

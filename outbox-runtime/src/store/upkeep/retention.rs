@@ -96,14 +96,13 @@ impl Store {
     ) -> SqlResult<i64> {
         // Its table can be missing, so it has its own statement.
         if table == RetentionTable::Requests {
-            let query = self.sql.request_count.query().bind(age).bind(ceiling);
+            let query = self.sql.request_count.bind(age).bind(ceiling);
             return query.one(connection).await;
         }
         let last_id = self.last_removable(connection, table).await?;
         let query = self
             .sql
             .retention_count
-            .query()
             .bind(table.name())
             .bind(age)
             .bind(ceiling)
@@ -118,7 +117,7 @@ impl Store {
         connection: &mut dyn Session,
         request: &RemovalRequest,
     ) -> SqlResult<i64> {
-        let query = self.sql.retention_skip.query().bind(request.age);
+        let query = self.sql.retention_skip.bind(request.age);
         let after = query.bind(request.spared.as_slice()).optional(connection);
         Ok(after.await?.unwrap_or_default())
     }

@@ -96,8 +96,8 @@ impl Store {
         if !self.has_settings(connection).await? {
             return Ok(Vec::new());
         }
-        let query = self.sql.retention_declared.query();
-        query.bind(2 * SEEN_INTERVAL).all(connection).await
+        let query = self.sql.retention_declared.bind(2 * SEEN_INTERVAL);
+        query.all(connection).await
     }
 
     /// `None` if no relay has stored it, or if the role was granted only the tables of older releases.
@@ -141,8 +141,11 @@ impl Store {
     ) -> SqlResult<()> {
         for row in rows {
             let age = row.age.and_then(|age| i64::try_from(age.as_millis()).ok());
-            let query = self.sql.retention_declare.query();
-            let query = query.bind(&row.subject).bind(&row.consumer);
+            let query = self
+                .sql
+                .retention_declare
+                .bind(&row.subject)
+                .bind(&row.consumer);
             let query = query.bind(age.unwrap_or(i64::MAX)).bind(row.at_least);
             query.bind(row.archives).run(connection).await?;
         }
@@ -151,8 +154,8 @@ impl Store {
 
     /// Ends the retentions that no instance has declared for [`MAX_UNSEEN`].
     pub(crate) async fn expire_retentions(&self, connection: &mut dyn Session) -> SqlResult<()> {
-        let query = self.sql.retention_expire.query();
-        query.bind(MAX_UNSEEN).run(connection).await
+        let query = self.sql.retention_expire.bind(MAX_UNSEEN);
+        query.run(connection).await
     }
 
     /// An external broker replaces any other one. Another kind replaces only `seen`, so it can't undo a concurrent move.
@@ -163,7 +166,7 @@ impl Store {
         seen: Option<BrokerKind>,
     ) -> SqlResult<()> {
         let replaces = (!kind.is_external()).then(|| seen.unwrap_or(kind).as_str());
-        let query = self.sql.broker_store.query().bind(kind.as_str());
+        let query = self.sql.broker_store.bind(kind.as_str());
         query.bind(replaces).run(connection).await
     }
 
@@ -174,7 +177,7 @@ impl Store {
         service: &str,
         last_id: i64,
     ) -> SqlResult<()> {
-        let query = self.sql.source_add.query().bind(service);
+        let query = self.sql.source_add.bind(service);
         query.bind(last_id).run(connection).await
     }
 
@@ -184,7 +187,7 @@ impl Store {
         connection: &mut dyn Session,
         service: &str,
     ) -> SqlResult<Option<i64>> {
-        let query = self.sql.source_read.query().bind(service);
+        let query = self.sql.source_read.bind(service);
         query.optional(connection).await
     }
 }

@@ -17,7 +17,7 @@ impl Store {
         connection: &mut dyn Session,
         most: i64,
     ) -> SqlResult<Vec<PendingEvent>> {
-        let query = self.sql.testing_pending_events.query().bind(most);
+        let query = self.sql.testing_pending_events.bind(most);
         query.all(connection).await
     }
 
@@ -29,11 +29,7 @@ impl Store {
             &self.sql.testing_advance_sagas,
             &self.sql.testing_advance_retries,
         ] {
-            statement
-                .query()
-                .bind(time.min(MAX_DELAY))
-                .run(connection)
-                .await?;
+            statement.bind(time.min(MAX_DELAY)).run(connection).await?;
         }
         Ok(())
     }
@@ -44,8 +40,8 @@ impl Store {
         connection: &mut dyn Session,
         time: Duration,
     ) -> SqlResult<()> {
-        let query = self.sql.testing_advance_parked.query();
-        query.bind(time.min(MAX_DELAY)).run(connection).await
+        let query = self.sql.testing_advance_parked.bind(time.min(MAX_DELAY));
+        query.run(connection).await
     }
 
     /// Ends the leases of declared schedules.

@@ -24,7 +24,7 @@ impl Store {
         connection: &mut dyn Session,
         name: &str,
     ) -> SqlResult<(i64, i64)> {
-        let query = self.sql.rate_lock.query().bind(name);
+        let query = self.sql.rate_lock.bind(name);
         query.one(connection).await
     }
 
@@ -35,7 +35,7 @@ impl Store {
         name: &str,
         token_at: i64,
     ) -> SqlResult<()> {
-        let query = self.sql.rate_update.query().bind(name).bind(token_at);
+        let query = self.sql.rate_update.bind(name).bind(token_at);
         query.run(connection).await
     }
 
@@ -45,7 +45,7 @@ impl Store {
         connection: &mut dyn Session,
         call: &CallRow,
     ) -> SqlResult<Option<(i64, i64)>> {
-        let query = self.sql.turn_find.query().bind(call.id).bind(call.attempts);
+        let query = self.sql.turn_find.bind(call.id).bind(call.attempts);
         query.optional(connection).await
     }
 
@@ -58,7 +58,7 @@ impl Store {
         if ids.is_empty() || self.newest_migration(connection).await? < RATES_MIGRATION {
             return Ok(BTreeSet::new());
         }
-        let waiting = self.sql.turn_waiting.query().bind(ids).all(connection);
+        let waiting = self.sql.turn_waiting.bind(ids).all(connection);
         Ok(BTreeSet::from_iter(waiting.await?))
     }
 
@@ -79,12 +79,7 @@ impl Store {
         connection: &mut dyn Session,
         request: RateRequest<'_>,
     ) -> SqlResult<Option<i64>> {
-        let query = self
-            .sql
-            .turn_last
-            .query()
-            .bind(request.name)
-            .bind(request.spacing);
+        let query = self.sql.turn_last.bind(request.name).bind(request.spacing);
         query.one(connection).await
     }
 
@@ -98,7 +93,6 @@ impl Store {
         let query = self
             .sql
             .turn_add
-            .query()
             .bind(request.parked_id)
             .bind(&request.lane.consumer)
             .bind(request.attempts)
@@ -118,7 +112,6 @@ impl Store {
         let query = self
             .sql
             .rate_wait
-            .query()
             .bind(&lane.consumer)
             .bind(&lane.lane)
             .bind(wait);
@@ -138,7 +131,7 @@ impl Store {
         name: &str,
         spacing: i64,
     ) -> SqlResult<Option<Range<i64>>> {
-        let query = self.sql.turn_next.query().bind(name).bind(spacing);
+        let query = self.sql.turn_next.bind(name).bind(spacing);
         let next: Option<(i64, i64)> = query.optional(connection).await?;
         Ok(next.map(|(turn_at, now)| now..turn_at))
     }
@@ -152,7 +145,7 @@ impl Store {
         spacing: i64,
         gap: &Range<i64>,
     ) -> SqlResult<()> {
-        let query = self.sql.turn_gap.query().bind(name).bind(spacing);
+        let query = self.sql.turn_gap.bind(name).bind(spacing);
         let query = query.bind(gap.end).bind(gap.end - gap.start);
         query.run(connection).await
     }
@@ -164,7 +157,7 @@ impl Store {
         name: &str,
         spacing: i64,
     ) -> SqlResult<()> {
-        let query = self.sql.turn_wake.query().bind(name).bind(spacing);
+        let query = self.sql.turn_wake.bind(name).bind(spacing);
         query.run(connection).await
     }
 
@@ -174,7 +167,7 @@ impl Store {
         connection: &mut dyn Session,
         consumer: &str,
     ) -> SqlResult<bool> {
-        let query = self.sql.turn_exists.query().bind(consumer);
+        let query = self.sql.turn_exists.bind(consumer);
         query.has_rows(connection).await
     }
 }

@@ -110,7 +110,7 @@ impl Store {
             return Ok(None);
         }
         let own = fingerprints.map_or(Value::Texts(None), Value::from);
-        let query = self.sql.recurring_next.query().bind(own);
+        let query = self.sql.recurring_next.bind(own);
         let (now, next_at, has_invalid, has_rows) = query.one(connection).await?;
         Ok(Some(RecurringState {
             now,
@@ -128,7 +128,7 @@ impl Store {
         fingerprints: &[&str],
         most: i64,
     ) -> SqlResult<Vec<RecurringRow>> {
-        let query = self.sql.recurring_due.query().bind(now).bind(fingerprints);
+        let query = self.sql.recurring_due.bind(now).bind(fingerprints);
         query.bind(most).all(connection).await
     }
 
@@ -139,7 +139,6 @@ impl Store {
     ) -> SqlResult<Option<RecurringRow>> {
         self.sql
             .recurring_lock
-            .query()
             .bind(name)
             .optional(connection)
             .await
@@ -154,7 +153,6 @@ impl Store {
     ) -> SqlResult<Vec<RecurringRow>> {
         self.sql
             .recurring_list
-            .query()
             .bind(from)
             .bind(most)
             .all(connection)
@@ -171,7 +169,7 @@ impl Store {
         if !self.has_recurring(connection).await? {
             return Ok(Vec::new());
         }
-        let query = self.sql.recurring_overdue.query().bind(OVERDUE_AFTER);
+        let query = self.sql.recurring_overdue.bind(OVERDUE_AFTER);
         query.bind(most).all(connection).await
     }
 
@@ -189,7 +187,6 @@ impl Store {
         let query = self
             .sql
             .recurring_put
-            .query()
             .bind(name)
             .bind(&event.expression)
             .bind(&event.time_zone);
@@ -216,7 +213,7 @@ impl Store {
         connection: &mut dyn Session,
         name: &str,
     ) -> SqlResult<bool> {
-        let query = self.sql.recurring_remove.query().bind(name);
+        let query = self.sql.recurring_remove.bind(name);
         Ok(query.count_changes(connection).await? > 0)
     }
 
@@ -230,7 +227,6 @@ impl Store {
         let query = self
             .sql
             .recurring_renew
-            .query()
             .bind(Value::texts(own.iter().map(|one| one.0)));
         let query = query.bind(Value::texts(own.iter().map(|one| one.1)));
         query.bind(lease).all(connection).await
@@ -244,12 +240,7 @@ impl Store {
         kept: Duration,
     ) -> SqlResult<()> {
         self.sql.recurring_unmark.query().run(connection).await?;
-        self.sql
-            .recurring_expire
-            .query()
-            .bind(kept)
-            .run(connection)
-            .await
+        self.sql.recurring_expire.bind(kept).run(connection).await
     }
 
     /// Inserts ticks into the outbox, and stores the times of their schedules. The caller's transaction has locked these.
@@ -295,12 +286,7 @@ impl Store {
                     Value::integers(ticks.iter().map(|tick| occurred_at(tick.1))),
                 ),
             ]);
-            self.sql
-                .recurring_raise
-                .query()
-                .bind(rows)
-                .run(connection)
-                .await?;
+            self.sql.recurring_raise.bind(rows).run(connection).await?;
         }
         let rows = Value::Rows(vec![
             (
@@ -317,12 +303,7 @@ impl Store {
                 Value::texts(advances.iter().map(|one| one.problem.as_deref())),
             ),
         ]);
-        self.sql
-            .recurring_advance
-            .query()
-            .bind(rows)
-            .run(connection)
-            .await
+        self.sql.recurring_advance.bind(rows).run(connection).await
     }
 }
 

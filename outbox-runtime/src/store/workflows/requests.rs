@@ -35,7 +35,6 @@ impl Store {
         let query = self
             .sql
             .request_reserve
-            .query()
             .bind(request.id)
             .bind(request.fingerprint)
             .bind(request.operation);
@@ -48,13 +47,13 @@ impl Store {
         connection: &mut dyn Session,
         id: Uuid,
     ) -> SqlResult<Option<(Uuid, String)>> {
-        let query = self.sql.request_read.query().bind(id);
+        let query = self.sql.request_read.bind(id);
         query.optional(connection).await
     }
 
     pub(crate) async fn has_request_table(&self, connection: &mut dyn Session) -> SqlResult<bool> {
         let table = Value::Table(&self.names, REQUEST_TABLE);
-        let query = self.sql.migration_columns.query().bind(table);
+        let query = self.sql.migration_columns.bind(table);
         query.has_rows(connection).await
     }
 }

@@ -44,7 +44,6 @@ impl Store {
         let query = self
             .sql
             .saga_unpublished
-            .query()
             .bind(event_types)
             .bind(most)
             .bind(after.unwrap_or_default());
@@ -69,7 +68,6 @@ impl Store {
         let query = self
             .sql
             .saga_ready
-            .query()
             .bind(request.saga)
             .bind(request.until)
             .bind(request.expired_until)
@@ -90,7 +88,6 @@ impl Store {
         let query = self
             .sql
             .saga_lane
-            .query()
             .bind(consumer)
             .bind(lane)
             .bind(deadline)
@@ -106,13 +103,7 @@ impl Store {
         lane: &str,
         millis: i64,
     ) -> SqlResult<()> {
-        let query = self
-            .sql
-            .saga_hold
-            .query()
-            .bind(consumer)
-            .bind(lane)
-            .bind(millis);
+        let query = self.sql.saga_hold.bind(consumer).bind(lane).bind(millis);
         query.run(connection).await
     }
 }

@@ -77,7 +77,7 @@ impl Store {
         connection: &mut dyn Session,
         key: &str,
     ) -> SqlResult<Option<SagaRow>> {
-        let query = self.sql.saga_find.query().bind(key);
+        let query = self.sql.saga_find.bind(key);
         query.optional(connection).await
     }
 
@@ -87,7 +87,7 @@ impl Store {
         connection: &mut dyn Session,
         key: &str,
     ) -> SqlResult<Option<SagaRow>> {
-        let query = self.sql.saga_lock.query().bind(key);
+        let query = self.sql.saga_lock.bind(key);
         query.optional(connection).await
     }
 
@@ -97,7 +97,7 @@ impl Store {
         connection: &mut dyn Session,
         key: &str,
     ) -> SqlResult<Option<SagaRow>> {
-        let query = self.sql.saga_try_lock.query().bind(key);
+        let query = self.sql.saga_try_lock.bind(key);
         query.optional(connection).await
     }
 
@@ -109,7 +109,7 @@ impl Store {
         saga: &str,
         id: &str,
     ) -> SqlResult<SagaRow> {
-        let query = self.sql.saga_add.query().bind(key).bind(saga).bind(id);
+        let query = self.sql.saga_add.bind(key).bind(saga).bind(id);
         query.one(connection).await
     }
 
@@ -120,7 +120,7 @@ impl Store {
         consumer: &str,
         lane: &str,
     ) -> SqlResult<bool> {
-        let query = self.sql.saga_parked.query().bind(consumer).bind(lane);
+        let query = self.sql.saga_parked.bind(consumer).bind(lane);
         query.one(connection).await
     }
 
@@ -131,7 +131,7 @@ impl Store {
         consumer: &str,
         lane: &str,
     ) -> SqlResult<()> {
-        let query = self.sql.saga_wake.query().bind(consumer).bind(lane);
+        let query = self.sql.saga_wake.bind(consumer).bind(lane);
         query.run(connection).await
     }
 
@@ -142,7 +142,7 @@ impl Store {
         saga: &str,
         most: i64,
     ) -> SqlResult<Vec<(String, i64)>> {
-        let query = self.sql.saga_due.query().bind(saga).bind(most);
+        let query = self.sql.saga_due.bind(saga).bind(most);
         query.all(connection).await
     }
 
@@ -152,7 +152,7 @@ impl Store {
         connection: &mut dyn Session,
         most: i64,
     ) -> SqlResult<Vec<(String, i64, i64)>> {
-        let query = self.sql.saga_count.query().bind(most);
+        let query = self.sql.saga_count.bind(most);
         query.all(connection).await
     }
 
@@ -162,7 +162,7 @@ impl Store {
         connection: &mut dyn Session,
         most: i64,
     ) -> SqlResult<Vec<SagaKind>> {
-        let query = self.sql.saga_kinds.query().bind(most);
+        let query = self.sql.saga_kinds.bind(most);
         query.all(connection).await
     }
 
@@ -172,7 +172,7 @@ impl Store {
         connection: &mut dyn Session,
         most: i64,
     ) -> SqlResult<Vec<(String, String, i64)>> {
-        let query = self.sql.saga_undos.query().bind(most);
+        let query = self.sql.saga_undos.bind(most);
         query.all(connection).await
     }
 
@@ -183,12 +183,7 @@ impl Store {
         event_type: &str,
         business_key: &str,
     ) -> SqlResult<bool> {
-        let query = self
-            .sql
-            .saga_key_taken
-            .query()
-            .bind(event_type)
-            .bind(business_key);
+        let query = self.sql.saga_key_taken.bind(event_type).bind(business_key);
         query.one(connection).await
     }
 
@@ -212,7 +207,6 @@ impl Store {
         let query = self
             .sql
             .saga_list
-            .query()
             .bind(&filter.saga)
             .bind(filter.status.map(SagaStatus::as_str))
             .bind(filter.is_overdue)
@@ -235,7 +229,6 @@ impl Store {
         let query = self
             .sql
             .saga_history
-            .query()
             .bind(&row.saga)
             .bind(&row.key)
             .bind(row.progress.run)
@@ -254,7 +247,6 @@ impl Store {
         let query = self
             .sql
             .saga_note
-            .query()
             .bind(note.run)
             .bind(action)
             .bind(&row.saga)

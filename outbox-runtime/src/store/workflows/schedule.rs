@@ -43,12 +43,7 @@ impl Store {
         event_type: &str,
         keys: &[String],
     ) -> SqlResult<bool> {
-        let query = self
-            .sql
-            .scheduled_exists
-            .query()
-            .bind(event_type)
-            .bind(keys);
+        let query = self.sql.scheduled_exists.bind(event_type).bind(keys);
         query.one(connection).await
     }
 

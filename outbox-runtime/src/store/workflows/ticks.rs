@@ -23,8 +23,11 @@ impl Store {
             ),
             false => (String::new(), "~".to_owned()),
         };
-        let query = self.sql.recurring_foreign.query();
-        let query = query.bind(&tick.event_type).bind(&tick.producer);
+        let query = self
+            .sql
+            .recurring_foreign
+            .bind(&tick.event_type)
+            .bind(&tick.producer);
         query.bind(&from).bind(&until).optional(connection).await
     }
 
@@ -38,7 +41,7 @@ impl Store {
         if !self.has_recurring(connection).await? {
             return Ok(None);
         }
-        let query = self.sql.recurring_calendar.query().bind(schedule);
+        let query = self.sql.recurring_calendar.bind(schedule);
         query.bind(&tick.producer).optional(connection).await
     }
 }

@@ -14,13 +14,13 @@ use time::OffsetDateTime;
 pub use self::message_ref::MessageRef;
 use super::dead_letters::{
     AuditEntry, Causes, DeadLetterError, OperatorAction, Page, ParkedDetails, ParkedFilter,
-    ParkedId, ParkedMessage, Preview, Selection, Totals,
+    ParkedId, ParkedMessage, Preview, RunState, Selection, Totals,
 };
 use super::external_calls::{ExternalCallsError, Settlement, SettlementReport, UnsettledCall};
 use super::incidents::{IncidentError, IncidentKind, Resolution, Resolved};
 pub use super::inspect::Pause;
 use super::inspect::{ActivityPoint, EventCursor, EventDetails, EventFilter, EventPage};
-use super::inspect::{DatabaseCheck, Finding, KnownNames, Services, Status};
+use super::inspect::{DatabaseCheck, Finding, KnownNames, Services, Status, supports_operators};
 pub use super::mode::Mode;
 pub use super::move_consumer::{MoveError, MoveReport};
 use super::note::Note;
@@ -40,6 +40,9 @@ use crate::service::Service;
 use crate::store::{Backend, Error, Migration, SagaFilter};
 use crate::unit_of_work::Outbox;
 
+/// The number of messages that `change_messages` changes in one transaction.
+const CHUNK: u32 = 500;
+
 impl<DB: Backend> Outbox<DB> {
     /// Returns a handle to this outbox whose type does not name the database, for tools such as the `outbox` command.
     pub fn operations(&self) -> Arc<dyn Operations> {
@@ -50,19 +53,19 @@ impl<DB: Backend> Outbox<DB> {
 
 /// The private part of [`Operations`].
 pub(crate) trait HasService {
-    fn __service(&self) -> Service;
+    fn __service(&self) -> &Service;
 }
 
 impl<DB: Backend> HasService for Outbox<DB> {
-    fn __service(&self) -> Service {
-        self.inner.service.clone()
+    fn __service(&self) -> &Service {
+        &self.inner.service
     }
 }
 
 impl Services {
     /// Like [`add`](Self::add), with the result of [`Outbox::operations`].
     pub fn add_operations(&mut self, name: impl Into<String>, operations: Arc<dyn Operations>) {
-        self.add_reader(name.into(), operations.__service());
+        self.add_reader(name.into(), operations.__service().clone());
     }
 }
 
@@ -97,13 +100,19 @@ pub trait Operations: HasService + Debug + Send + Sync {
     fn service(&self) -> &str;
 
     /// The name in texts for people. For `default`, which a tool uses if it has only a URL, it is the name in the tables.
-    async fn shown_name(&self) -> String;
+    async fn shown_name(&self) -> String {
+        self.__service().shown_name(self.service()).await
+    }
 
     /// See [`Outbox::status`].
-    async fn status(&self) -> Result<Status, Error>;
+    async fn status(&self) -> Result<Status, Error> {
+        self.__service().status().await
+    }
 
     /// See [`Outbox::check_database`].
-    async fn check_database(&self) -> Result<DatabaseCheck, Error>;
+    async fn check_database(&self) -> Result<DatabaseCheck, Error> {
+        self.__service().check_database().await
+    }
 
     /// See [`Outbox::list_events`].
     async fn list_events(
@@ -111,19 +120,27 @@ pub trait Operations: HasService + Debug + Send + Sync {
         filter: &EventFilter,
         after: Option<&EventCursor>,
         limit: u32,
-    ) -> Result<EventPage, Error>;
+    ) -> Result<EventPage, Error> {
+        self.__service().list_events(filter, after, limit).await
+    }
 
     /// Reads an event of the outbox with its payload. Returns `None` if it is not found.
     ///
     /// Without an index on message ids, it searches the newest 100,000 events, and 100,000 around the id's time. It only
     /// reads, and fails if the database does.
-    async fn show_event(&self, id: MessageRef) -> Result<Option<EventDetails>, Error>;
+    async fn show_event(&self, id: MessageRef) -> Result<Option<EventDetails>, Error> {
+        self.__service().show_event(id).await
+    }
 
     /// See [`Outbox::activity`].
-    async fn activity(&self, window: Duration, points: u32) -> Result<Vec<ActivityPoint>, Error>;
+    async fn activity(&self, window: Duration, points: u32) -> Result<Vec<ActivityPoint>, Error> {
+        self.__service().activity(window, points).await
+    }
 
     /// See [`Outbox::known_names`].
-    async fn known_names(&self) -> Result<KnownNames, Error>;
+    async fn known_names(&self) -> Result<KnownNames, Error> {
+        self.__service().known_names().await
+    }
 
     /// See [`Outbox::audit`].
     async fn audit(
@@ -131,10 +148,14 @@ pub trait Operations: HasService + Debug + Send + Sync {
         since: OffsetDateTime,
         operator: Option<&str>,
         limit: u32,
-    ) -> Result<Vec<AuditEntry>, DeadLetterError>;
+    ) -> Result<Vec<AuditEntry>, DeadLetterError> {
+        self.__service().audit(since, operator, limit).await
+    }
 
     /// See [`DeadLetters::causes`](crate::dead_letters::DeadLetters::causes).
-    async fn message_causes(&self, limit: u32) -> Result<Causes, DeadLetterError>;
+    async fn message_causes(&self, limit: u32) -> Result<Causes, DeadLetterError> {
+        self.__service().message_causes(limit).await
+    }
 
     /// See [`DeadLetters::list`](crate::dead_letters::DeadLetters::list).
     async fn list_messages(
@@ -142,7 +163,9 @@ pub trait Operations: HasService + Debug + Send + Sync {
         filter: &ParkedFilter,
         after: Option<ParkedId>,
         limit: u32,
-    ) -> Result<Page, DeadLetterError>;
+    ) -> Result<Page, DeadLetterError> {
+        self.__service().list_messages(filter, after, limit).await
+    }
 
     /// See [`DeadLetters::show`](crate::dead_letters::DeadLetters::show).
     async fn show_message(&self, id: ParkedId) -> Result<Option<ParkedDetails>, DeadLetterError>;
@@ -152,7 +175,9 @@ pub trait Operations: HasService + Debug + Send + Sync {
         &self,
         action: OperatorAction,
         selection: Selection,
-    ) -> Result<Preview, DeadLetterError>;
+    ) -> Result<Preview, DeadLetterError> {
+        self.__service().preview_messages(action, selection).await
+    }
 
     /// Requeues or discards messages, see [`Run`](crate::dead_letters::Run). `progress` receives the totals after each
     /// chunk of up to 500 messages.
@@ -162,14 +187,23 @@ pub trait Operations: HasService + Debug + Send + Sync {
         selection: Selection,
         mode: Mode,
         progress: &mut (dyn FnMut(Totals) + Send),
-    ) -> Result<Totals, DeadLetterError>;
+    ) -> Result<Totals, DeadLetterError> {
+        let mut run = RunState::new(self.__service(), action, selection, mode);
+        run.chunk = CHUNK;
+        while let Some(chunk) = run.next_chunk().await? {
+            progress(chunk.so_far);
+        }
+        Ok(run.into_totals())
+    }
 
     /// See [`ExternalCalls::list`](crate::external_calls::ExternalCalls::list).
     async fn list_calls(
         &self,
         after: Option<i64>,
         limit: u32,
-    ) -> Result<Vec<UnsettledCall>, ExternalCallsError>;
+    ) -> Result<Vec<UnsettledCall>, ExternalCallsError> {
+        self.__service().list_calls(after, limit).await
+    }
 
     /// See [`ExternalCalls::settle`](crate::external_calls::ExternalCalls::settle).
     async fn settle_call(
@@ -177,7 +211,9 @@ pub trait Operations: HasService + Debug + Send + Sync {
         id: i64,
         settlement: &Settlement,
         mode: Mode,
-    ) -> Result<SettlementReport, ExternalCallsError>;
+    ) -> Result<SettlementReport, ExternalCallsError> {
+        self.__service().settle_call(id, settlement, mode).await
+    }
 
     /// See [`Sagas::list`](crate::saga::Sagas::list).
     async fn list_sagas(
@@ -185,17 +221,23 @@ pub trait Operations: HasService + Debug + Send + Sync {
         filter: &SagaFilter,
         after: Option<&SagaSummary>,
         limit: u32,
-    ) -> Result<Vec<SagaSummary>, SagasError>;
+    ) -> Result<Vec<SagaSummary>, SagasError> {
+        self.__service().list_sagas(filter, after, limit).await
+    }
 
     /// See [`Sagas::show`](crate::saga::Sagas::show).
-    async fn show_saga(&self, saga: &str, id: &str) -> Result<SagaDetails, SagasError>;
+    async fn show_saga(&self, saga: &str, id: &str) -> Result<SagaDetails, SagasError> {
+        self.__service().show_saga(saga, id).await
+    }
 
     /// See [`Sagas::parked_events`](crate::saga::Sagas::parked_events).
     async fn parked_saga_events(
         &self,
         saga: &str,
         id: &str,
-    ) -> Result<Vec<ParkedMessage>, SagasError>;
+    ) -> Result<Vec<ParkedMessage>, SagasError> {
+        self.__service().parked_saga_events(saga, id).await
+    }
 
     /// See [`Sagas::apply`](crate::saga::Sagas::apply).
     async fn change_saga(
@@ -212,7 +254,9 @@ pub trait Operations: HasService + Debug + Send + Sync {
         &self,
         filter: &StreamFilter,
         limit: u32,
-    ) -> Result<Vec<StreamSummary>, SequencesError>;
+    ) -> Result<Vec<StreamSummary>, SequencesError> {
+        self.__service().list_sequences(filter, limit).await
+    }
 
     /// See [`Sequences::set`](crate::sequences::Sequences::set).
     #[cfg(feature = "sequences")]
@@ -222,23 +266,34 @@ pub trait Operations: HasService + Debug + Send + Sync {
         stream: &str,
         number: i64,
         mode: Mode,
-    ) -> Result<StreamChange, SequencesError>;
+    ) -> Result<StreamChange, SequencesError> {
+        let service = self.__service();
+        service.set_sequence(consumer, stream, number, mode).await
+    }
 
     /// See [`Outbox::list_schedules`].
-    async fn list_schedules(&self, from: &str, limit: u32) -> Result<Vec<Schedule>, Error>;
+    async fn list_schedules(&self, from: &str, limit: u32) -> Result<Vec<Schedule>, Error> {
+        self.__service().list_schedules(from, limit).await
+    }
 
     /// See [`Outbox::raise_schedule`].
-    async fn raise_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError>;
+    async fn raise_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError> {
+        self.__service().raise_schedule(name, mode).await
+    }
 
     /// See [`Outbox::end_schedule`].
-    async fn end_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError>;
+    async fn end_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError> {
+        self.__service().end_schedule(name, mode).await
+    }
 
     /// See [`Outbox::end_tenant_schedules`].
     async fn end_tenant_schedules(
         &self,
         tenant: &str,
         mode: Mode,
-    ) -> Result<Vec<String>, ScheduleError>;
+    ) -> Result<Vec<String>, ScheduleError> {
+        self.__service().end_tenant_schedules(tenant, mode).await
+    }
 
     /// See [`Incidents::resolve`](crate::incidents::Incidents::resolve).
     async fn resolve_incident(
@@ -246,10 +301,15 @@ pub trait Operations: HasService + Debug + Send + Sync {
         kind: IncidentKind,
         resolution: Resolution,
         mode: Mode,
-    ) -> Result<Resolved, IncidentError>;
+    ) -> Result<Resolved, IncidentError> {
+        let service = self.__service();
+        service.resolve_incident(kind, resolution, mode).await
+    }
 
     /// See [`Outbox::forget_consumer`].
-    async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error>;
+    async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error> {
+        self.__service().forget_consumer(consumer, note).await
+    }
 
     /// See [`Outbox::move_consumer`].
     async fn move_consumer(
@@ -259,7 +319,7 @@ pub trait Operations: HasService + Debug + Send + Sync {
         mode: Mode,
     ) -> Result<MoveReport, MoveError> {
         let (from, to) = (self.__service(), to.__service());
-        from.move_consumer(consumer, &to, mode).await
+        from.move_consumer(consumer, to, mode).await
     }
 
     /// See [`Outbox::pause_consumer`].
@@ -289,17 +349,28 @@ pub trait Operations: HasService + Debug + Send + Sync {
     ) -> Result<Removed, PurgeError>;
 
     /// The longest retention that the apps of the service have declared. `None` if all have the default.
-    async fn stored_retention(&self) -> Result<Option<Retention>, Error>;
+    async fn stored_retention(&self) -> Result<Option<Retention>, Error> {
+        self.__service().stored_retention().await
+    }
 
     /// Like [`check_migrations`](Self::check_migrations), but also accepts the tables of older releases on which
     /// operators can work. Only incidents and the relay need all migrations.
-    async fn check_tables(&self) -> Result<(), Error>;
+    async fn check_tables(&self) -> Result<(), Error> {
+        match self.check_migrations().await {
+            Err(Error::NotMigrated { found, .. }) if supports_operators(found) => Ok(()),
+            checked => checked,
+        }
+    }
 
     /// See [`Outbox::check_migrations`].
-    async fn check_migrations(&self) -> Result<(), Error>;
+    async fn check_migrations(&self) -> Result<(), Error> {
+        self.__service().store.check_migrations().await
+    }
 
     /// See [`Outbox::missing_migrations`].
-    async fn missing_migrations(&self) -> Result<Vec<Migration>, Error>;
+    async fn missing_migrations(&self) -> Result<Vec<Migration>, Error> {
+        self.__service().store.missing_migrations().await
+    }
 
     /// See [`Outbox::migrate`].
     async fn migrate(&self) -> Result<(), Error>;
@@ -308,7 +379,10 @@ pub trait Operations: HasService + Debug + Send + Sync {
     /// for migration 23, and does not warn about that or about a second outbox.
     ///
     /// Returns `false` if the table was in use. All other migrations are then applied; call it again after a pause.
-    async fn try_migrate(&self) -> Result<bool, Error>;
+    async fn try_migrate(&self) -> Result<bool, Error> {
+        self.__service().store.check_version().await?;
+        self.__service().store.migrate(Duration::ZERO).await
+    }
 
     /// Finds outbox tables with another schema or prefix, which a tool with a wrong URL was meant to use. The result is
     /// empty if a service has ever used this outbox. It also works without the tables.
@@ -321,7 +395,9 @@ pub trait Operations: HasService + Debug + Send + Sync {
     ///
     /// It examines up to 50 outboxes. On MySQL, these are in the database of the connection or of the schema. It only
     /// reads, and fails if the database does.
-    async fn other_outboxes(&self) -> Result<Vec<Finding>, Error>;
+    async fn other_outboxes(&self) -> Result<Vec<Finding>, Error> {
+        self.__service().other_outboxes().await
+    }
 
     /// See [`Outbox::stored_routing`].
     async fn stored_routing(&self) -> Result<Option<Routing>, Error>;
@@ -339,5 +415,9 @@ pub trait Operations: HasService + Debug + Send + Sync {
         options: RelayOptions,
         health: HealthHandle,
         shutdown: Pin<Box<dyn Future<Output = ()> + Send>>,
-    ) -> Result<(), OptionsError>;
+    ) -> Result<(), OptionsError> {
+        self.__service()
+            .run_relay_alone(publisher, options, health, shutdown)
+            .await
+    }
 }

@@ -143,7 +143,11 @@ impl<DB: Backend> Outbox<DB> {
 }
 
 impl Service {
-    async fn list_schedules(&self, from: &str, limit: u32) -> Result<Vec<Schedule>, Error> {
+    pub(super) async fn list_schedules(
+        &self,
+        from: &str,
+        limit: u32,
+    ) -> Result<Vec<Schedule>, Error> {
         Error::check_range("limit", limit.into(), MAX_LIMIT.into())?;
         let (mut connection, failed) = (self.connection().await?, |error| {
             Error::database(READING)(error)
@@ -180,7 +184,11 @@ impl Service {
             .ok_or_else(|| not_found(name))
     }
 
-    async fn raise_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError> {
+    pub(super) async fn raise_schedule(
+        &self,
+        name: &str,
+        mode: Mode,
+    ) -> Result<Schedule, ScheduleError> {
         let failed = |error| Error::database("raising a tick")(error);
         let listed = self.find_schedule(name).await?;
         let Mode::Apply(note) = mode else {

@@ -70,13 +70,7 @@ impl<DB: Backend> Sagas<DB> {
     /// # Errors
     /// [`SagasError`] if the saga is unknown, or if the database fails.
     pub async fn show(&self, saga: &str, id: &str) -> Result<SagaDetails, SagasError> {
-        let mut details = self
-            .outbox
-            .inner
-            .saga_details(self.outbox.inner.find_saga(saga, id).await?)
-            .await?;
-        details.parked_events = self.outbox.inner.parked_saga_events(saga, id).await?;
-        Ok(details)
+        self.outbox.inner.show_saga(saga, id).await
     }
 
     /// Returns up to 1,000 events and timeouts of a saga that are parked in this database, or were discarded there.
@@ -109,6 +103,12 @@ impl Service {
         let after = after.transpose()?.unwrap_or_default();
         let rows = store_read!(self, READING, list_sagas(filter, &after, limit.into()))?;
         Ok(rows.iter().map(SagaSummary::new).collect())
+    }
+
+    pub(crate) async fn show_saga(&self, saga: &str, id: &str) -> Result<SagaDetails, SagasError> {
+        let mut details = self.saga_details(self.find_saga(saga, id).await?).await?;
+        details.parked_events = self.parked_saga_events(saga, id).await?;
+        Ok(details)
     }
 
     pub(crate) async fn parked_saga_events(

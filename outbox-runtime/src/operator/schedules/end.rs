@@ -40,7 +40,11 @@ impl<DB: Backend> Outbox<DB> {
 }
 
 impl Service {
-    async fn end_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError> {
+    pub(crate) async fn end_schedule(
+        &self,
+        name: &str,
+        mode: Mode,
+    ) -> Result<Schedule, ScheduleError> {
         let listed = unless_declared(self.find_schedule(name).await?)?;
         let Mode::Apply(note) = mode else {
             return Ok(listed);
@@ -64,7 +68,7 @@ impl Service {
         Ok(schedule)
     }
 
-    async fn end_tenant_schedules(
+    pub(crate) async fn end_tenant_schedules(
         &self,
         tenant: &str,
         mode: Mode,

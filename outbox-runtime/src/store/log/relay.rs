@@ -442,25 +442,31 @@ pub trait RelayStore: Dialect {
     /// Returns the state of a replication slot, through which a program such as Debezium reads the outbox. `None` if
     /// the database has no logical replication.
     fn replication(
-        connection: &mut Self::Connection,
-        names: &Names,
-        slot: &str,
-    ) -> impl Future<Output = Result<Option<Replication>, Error>> + Send;
+        _connection: &mut Self::Connection,
+        _names: &Names,
+        _slot: &str,
+    ) -> impl Future<Output = Result<Option<Replication>, Error>> + Send {
+        async { Ok(None) }
+    }
 
     /// Notifies other processes: names of [`Signal`](crate::store::Signal)s, separated by spaces.
     fn notify(
-        connection: &mut Self::Connection,
-        names: &Names,
-        signals: &str,
-    ) -> impl Future<Output = SqlResult<()>> + Send;
+        _connection: &mut Self::Connection,
+        _names: &Names,
+        _signals: &str,
+    ) -> impl Future<Output = SqlResult<()>> + Send {
+        async { Ok(()) }
+    }
 
     /// Forwards the notifications of other processes to `signals` until the connection is lost. Never returns if the
-    /// database has no notifications.
+    /// database has no notifications; the relay then polls for the events of other processes.
     fn listen(
-        pool: &Pool<Self>,
-        names: &Names,
-        signals: &Signals,
-    ) -> impl Future<Output = sqlx::Error> + Send;
+        _pool: &Pool<Self>,
+        _names: &Names,
+        _signals: &Signals,
+    ) -> impl Future<Output = sqlx::Error> + Send {
+        std::future::pending()
+    }
 
     /// The operations for following the write-ahead log, if the database has them.
     #[cfg(feature = "sqlx-postgres-wal")]

@@ -195,12 +195,15 @@ pub trait RestoreStore: Dialect {
         store: &TypedStore<Self>,
     ) -> impl Future<Output = SqlResult<()>> + Send;
 
-    /// Copies the events above `after` to the end of the log, for a reader of the write-ahead log.
+    /// Copies the events above `after` to the end of the log, for a reader of the write-ahead log. No relay reads
+    /// that of SQLite, or a binary log.
     fn backfill(
-        connection: &mut Self::Connection,
-        store: &TypedStore<Self>,
-        after: i64,
-    ) -> impl Future<Output = SqlResult<()>> + Send;
+        _connection: &mut Self::Connection,
+        _store: &TypedStore<Self>,
+        _after: i64,
+    ) -> impl Future<Output = SqlResult<()>> + Send {
+        async { Ok(()) }
+    }
 }
 
 /// The history of the database, and incidents.

@@ -1,5 +1,5 @@
 use sqlx::mysql::{MySql, MySqlConnection};
-use sqlx::{AssertSqlSafe, Column, Connection, Executor, Pool, SqlSafeStr, Statement, TypeInfo};
+use sqlx::{AssertSqlSafe, Column, Connection, Executor, SqlSafeStr, Statement, TypeInfo};
 
 use super::dialect::error_number;
 use super::placeholders::Bound;
@@ -7,7 +7,7 @@ use super::values::{is_label, is_text};
 use crate::store::driver::row::{FromRow, decode};
 use crate::store::upkeep::admin::is_refusal;
 use crate::store::{
-    AdminStore, ChildTable, ColumnMismatch, ColumnType, Dialect, Error, SqlResult, StoredColumn,
+    AdminStore, ChildTable, ColumnMismatch, ColumnType, Dialect, SqlResult, StoredColumn,
     StoredIndex, StoredTable, Table, has_word,
 };
 
@@ -17,11 +17,6 @@ const TABLE_IN_USE: u16 = 1442;
 
 impl AdminStore for MySql {
     const IGNORES_CASE: bool = true;
-
-    /// The server numbers the statements, so those of two clients can't collide.
-    async fn keeps_prepared_statements(_: &Pool<Self>) -> Result<bool, Error> {
-        Ok(true)
-    }
 
     async fn describe_table(
         connection: &mut MySqlConnection,

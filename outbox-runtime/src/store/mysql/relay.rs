@@ -1,16 +1,15 @@
 use std::collections::BTreeSet;
-use std::future;
 
+use sqlx::Executor;
 use sqlx::mysql::{MySql, MySqlConnection};
-use sqlx::{Executor, Pool};
 use uuid::Uuid;
 
 use super::placeholders::ranges;
 use super::reading;
 use super::restore::require;
 use crate::store::{
-    Anchor, Error, JournalEntry, LogRead, LogRequest, Names, RelayStore, Replication, ShardLease,
-    ShardSet, Signals, SqlResult, TypedStore, Value, Writer, Writers,
+    Anchor, JournalEntry, LogRead, LogRequest, RelayStore, ShardLease, ShardSet, SqlResult,
+    TypedStore, Value, Writer, Writers,
 };
 
 /// The number of rows in `outbox_slot`.
@@ -82,22 +81,6 @@ impl RelayStore for MySql {
             .all(connection)
             .await?;
         Ok(ShardSet::from_iter(owned))
-    }
-
-    async fn replication(
-        _: &mut MySqlConnection,
-        _: &Names,
-        _: &str,
-    ) -> Result<Option<Replication>, Error> {
-        Ok(None)
-    }
-
-    async fn notify(_: &mut MySqlConnection, _: &Names, _: &str) -> SqlResult<()> {
-        Ok(())
-    }
-
-    async fn listen(_: &Pool<Self>, _: &Names, _: &Signals) -> sqlx::Error {
-        future::pending().await
     }
 }
 

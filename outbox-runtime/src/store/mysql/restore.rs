@@ -125,9 +125,4 @@ impl RestoreStore for MySql {
     async fn lock_log(connection: &mut MySqlConnection, store: &TypedStore<Self>) -> SqlResult<()> {
         store.own.log_lock.query().run(connection).await
     }
-
-    /// No relay reads the binary log.
-    async fn backfill(_: &mut MySqlConnection, _: &TypedStore<Self>, _: i64) -> SqlResult<()> {
-        Ok(())
-    }
 }

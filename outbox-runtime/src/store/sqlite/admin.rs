@@ -1,17 +1,13 @@
 use sqlx::sqlite::{SqliteConnection, SqliteTypeInfo};
-use sqlx::{AssertSqlSafe, Pool, Sqlite, Type, TypeInfo};
+use sqlx::{AssertSqlSafe, Sqlite, Type, TypeInfo};
 
 use crate::store::driver::row::{FromRow, decode};
 use crate::store::{
-    AdminStore, ColumnMismatch, ColumnType, Dialect, Error, SqlResult, StoredTable, Table,
+    AdminStore, ColumnMismatch, ColumnType, Dialect, SqlResult, StoredTable, Table,
 };
 
 impl AdminStore for Sqlite {
     const IGNORES_CASE: bool = true;
-
-    async fn keeps_prepared_statements(_: &Pool<Self>) -> Result<bool, Error> {
-        Ok(true)
-    }
 
     async fn describe_table(
         connection: &mut SqliteConnection,
@@ -155,6 +151,7 @@ fn stored_type(written: SqliteTypeInfo, declared: &str) -> SqliteTypeInfo {
 
 #[cfg(test)]
 mod tests {
+    use sqlx::Pool;
     use sqlx::sqlite::SqlitePoolOptions;
     use uuid::Uuid;
     use uuid::fmt::Hyphenated;

@@ -1,6 +1,3 @@
-use std::future;
-
-use sqlx::Pool;
 use sqlx::sqlite::{Sqlite, SqliteConnection};
 use sqlx::types::Json;
 use uuid::Uuid;
@@ -11,8 +8,8 @@ use crate::domain::Shard;
 use crate::store::driver::value::as_i64;
 use crate::store::error::LOG_CHANGED;
 use crate::store::{
-    Anchor, Error, JournalEntry, LogRead, LogRequest, Names, RelayStore, Replication, ShardLease,
-    ShardSet, Signals, SqlResult, TypedStore, Writers,
+    Anchor, JournalEntry, LogRead, LogRequest, RelayStore, ShardLease, ShardSet, SqlResult,
+    TypedStore, Writers,
 };
 
 impl RelayStore for Sqlite {
@@ -70,23 +67,6 @@ impl RelayStore for Sqlite {
             .fetch_all(connection)
             .await?;
         Ok(moved.into_iter().collect())
-    }
-
-    async fn replication(
-        _: &mut SqliteConnection,
-        _: &Names,
-        _: &str,
-    ) -> Result<Option<Replication>, Error> {
-        Ok(None)
-    }
-
-    async fn notify(_: &mut SqliteConnection, _names: &Names, _signals: &str) -> SqlResult<()> {
-        Ok(())
-    }
-
-    /// SQLite has no notifications. The relay polls for events of other processes.
-    async fn listen(_pool: &Pool<Self>, _names: &Names, _signals: &Signals) -> sqlx::Error {
-        future::pending().await
     }
 }
 

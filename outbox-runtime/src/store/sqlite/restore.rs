@@ -41,9 +41,4 @@ impl RestoreStore for Sqlite {
     async fn lock_log(_: &mut SqliteConnection, _: &TypedStore<Self>) -> SqlResult<()> {
         Ok(())
     }
-
-    /// No program reads SQLite's write-ahead log.
-    async fn backfill(_: &mut SqliteConnection, _: &TypedStore<Self>, _: i64) -> SqlResult<()> {
-        Ok(())
-    }
 }

@@ -236,10 +236,13 @@ pub trait AdminStore: Database {
     /// Whether column names that differ only in ASCII case are equal.
     const IGNORES_CASE: bool;
 
-    /// Whether a prepared statement stays on its connection, as sqlx expects. A connection pooler may prevent it.
+    /// Whether a prepared statement stays on its connection, as sqlx expects. A connection pooler may prevent it,
+    /// unless the server numbers the statements: then those of two clients can't collide.
     fn keeps_prepared_statements(
-        pool: &Pool<Self>,
-    ) -> impl Future<Output = Result<bool, Error>> + Send;
+        _pool: &Pool<Self>,
+    ) -> impl Future<Output = Result<bool, Error>> + Send {
+        async { Ok(true) }
+    }
 
     /// Describes a table of an aggregate.
     fn describe_table(

@@ -87,7 +87,7 @@ pub(crate) use inspect::status::{InstanceRow, RateRow, created_objects};
 pub(crate) use inspect::waiting::{HeaderRows, SAGA_PLACE, Sample};
 pub(crate) use log::ahead::{Ahead, Cohort, MAX_COUNTED_EVENTS, PartitionPositions, UnreadEvents};
 #[cfg(any(feature = "sqlx-sqlite", feature = "sqlx-postgres"))]
-pub(crate) use log::relay::RowCollector;
+pub(crate) use log::collector::RowCollector;
 pub use log::relay::{
     Backlog, JournalEntry, LogRead, LogRequest, LogRow, OldestPending, PassedIds, RelayStore,
     Replication, ShardLease, ShardSet,

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use crate::domain::{SHARDS, Shard};
+use crate::store::driver::query::{Query, Statement};
 use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::{
     Ahead, Anchor, PartitionPositions, Session, ShardSet, ShardState, SqlResult, Store, Value,
@@ -35,6 +36,11 @@ impl ReaderName {
             group: group.to_owned(),
             consumer: consumer.to_owned(),
         }
+    }
+
+    /// Begins a query whose first values are the group and the consumer.
+    fn query<'a>(&'a self, statement: &'a Statement) -> Query<'a> {
+        statement.bind(&self.group).bind(&self.consumer)
     }
 }
 
@@ -135,11 +141,7 @@ impl Store {
         connection: &mut dyn Session,
         name: &ReaderName,
     ) -> SqlResult<()> {
-        let query = self
-            .sql
-            .subscription_add
-            .bind(&name.group)
-            .bind(&name.consumer);
+        let query = name.query(&self.sql.subscription_add);
         query.run(connection).await
     }
 
@@ -164,11 +166,7 @@ impl Store {
         partitions: &[i16],
     ) -> SqlResult<Vec<PartitionRow>> {
         let partitions = Value::integers(partitions.iter().copied().map(i64::from));
-        let query = self
-            .sql
-            .subscription_lock
-            .bind(&name.group)
-            .bind(&name.consumer);
+        let query = name.query(&self.sql.subscription_lock);
         query.bind(partitions).all(connection).await
     }
 
@@ -186,11 +184,7 @@ impl Store {
             ("partition", column(|row| row.partition.into())),
             ("position", column(|row| row.position)),
         ]);
-        let query = self
-            .sql
-            .subscription_take_over
-            .bind(&name.group)
-            .bind(&name.consumer);
+        let query = name.query(&self.sql.subscription_take_over);
         query
             .bind(inbox)
             .bind(active_for)
@@ -223,11 +217,7 @@ impl Store {
                 Value::durations(all.iter().map(|one| one.active_for)),
             ),
         ]);
-        let query = self
-            .sql
-            .subscription_advance
-            .bind(&name.group)
-            .bind(&name.consumer);
+        let query = name.query(&self.sql.subscription_advance);
         let query = query.bind(Value::Table(&self.names, "outbox_message"));
         let query = query
             .bind(anchor.up_to)
@@ -249,11 +239,7 @@ impl Store {
         group_epoch: i64,
         history: &Progress,
     ) -> SqlResult<bool> {
-        let query = self
-            .sql
-            .subscription_join
-            .bind(&name.group)
-            .bind(&name.consumer);
+        let query = name.query(&self.sql.subscription_join);
         let query = query.bind(i64::from(history.partition)).bind(group_epoch);
         let query = query.bind(history.epoch).bind(history.position);
         Ok(query.count_changes(connection).await? == 2)
@@ -265,11 +251,7 @@ impl Store {
         connection: &mut dyn Session,
         name: &ReaderName,
     ) -> SqlResult<bool> {
-        let query = self
-            .sql
-            .subscription_joined
-            .bind(&name.group)
-            .bind(&name.consumer);
+        let query = name.query(&self.sql.subscription_joined);
         Ok(query.one::<i64>(connection).await? == i64::from(PARTITIONS))
     }
 

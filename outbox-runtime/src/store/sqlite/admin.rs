@@ -6,6 +6,12 @@ use crate::store::{
     AdminStore, ColumnMismatch, ColumnType, Dialect, SqlResult, StoredTable, Table,
 };
 
+const FIND: &str = include_str!("sql/table_find.sql");
+const KIND: &str = include_str!("sql/table_kind.sql");
+const COLUMNS: &str = include_str!("sql/table_columns.sql");
+const FOREIGN_KEYS: &str = include_str!("sql/table_foreign_keys.sql");
+const INDEXES: &str = include_str!("sql/table_indexes.sql");
+
 impl AdminStore for Sqlite {
     const IGNORES_CASE: bool = true;
 
@@ -17,43 +23,18 @@ impl AdminStore for Sqlite {
         sqlx::query("SELECT 1 FROM sqlite_master LIMIT 1")
             .execute(&mut *connection)
             .await?;
-        let find = include_str!("sql/table_find.sql");
         let found: Vec<(String, String)> =
-            about(connection, table, table.schema.as_deref(), find).await?;
+            about(connection, table, table.schema.as_deref(), FIND).await?;
         let Some((schema, _)) = found.first() else {
             return Ok(StoredTable::default());
         };
         let schema = Some(schema.as_str());
-        let mut found = about(
-            connection,
-            table,
-            schema,
-            include_str!("sql/table_kind.sql"),
-        )
-        .await?;
+        let mut found = about(connection, table, schema, KIND).await?;
         let mut stored: StoredTable = found.pop().unwrap_or_default();
-        stored.columns = about(
-            connection,
-            table,
-            schema,
-            include_str!("sql/table_columns.sql"),
-        )
-        .await?;
-        stored.foreign_keys = about(
-            connection,
-            table,
-            schema,
-            include_str!("sql/table_foreign_keys.sql"),
-        )
-        .await?;
+        stored.columns = about(connection, table, schema, COLUMNS).await?;
+        stored.foreign_keys = about(connection, table, schema, FOREIGN_KEYS).await?;
         if let Some(indexes) = &mut stored.indexes {
-            *indexes = about(
-                connection,
-                table,
-                schema,
-                include_str!("sql/table_indexes.sql"),
-            )
-            .await?;
+            *indexes = about(connection, table, schema, INDEXES).await?;
         }
         Ok(stored)
     }

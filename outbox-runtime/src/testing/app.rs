@@ -179,7 +179,7 @@ impl<DB: Backend> TestApp<DB> {
             self.wake();
             let had_calls = self.outbox.inner.fault_plan.watch_calls();
             let finished = self.broker.finished();
-            let progress = Progress::query(&self.outbox, &finished, &sagas).await?;
+            let progress = Progress::query(&self.outbox.inner, &finished, &sagas).await?;
             // The handler of an event that was finished during the queries can have parked it after the first one.
             let is_current = self.broker.finished().len() == finished.len();
             if is_current && progress.is_finished() {
@@ -193,7 +193,7 @@ impl<DB: Backend> TestApp<DB> {
             } else if progress.is_stuck(&mut before) {
                 // The reactions to a failure event come after its dead letter.
                 let has_untried = progress
-                    .has_untried(&self.outbox, &AttemptsBefore::new())
+                    .has_untried(&self.outbox.inner, &AttemptsBefore::new())
                     .await;
                 if is_current && !had_calls() && !has_untried.map_err(TestError::of)? {
                     return Err(progress.error("some events can't be handled:"));

@@ -6,9 +6,8 @@ use super::error::TestError;
 use crate::handler::HandlerRegistration;
 use crate::operator::dead_letters::{ParkedFilter, ParkedId, ParkedMessage, ParkedState};
 use crate::saga::definition::SagaRegistration;
-use crate::service::store_read;
-use crate::store::{Backend, Error, PendingEvent, millis_of_time};
-use crate::unit_of_work::Outbox;
+use crate::service::{Service, store_read};
+use crate::store::{Error, PendingEvent, millis_of_time};
 
 /// Maximum number of events and of parked messages to query.
 const MAX_QUERIED: u32 = 1_000;
@@ -37,18 +36,17 @@ impl Progress {
     /// The order matters, so that no work is missed that changes its place between two queries. The effects of finished
     /// events are already visible. A retry can schedule or raise events, and a scheduled event moves to the outbox,
     /// which is queried last. If other events were finished during the call, the result can be incomplete.
-    pub(super) async fn query<DB: Backend>(
-        outbox: &Outbox<DB>,
+    pub(super) async fn query(
+        service: &Service,
         finished: &HashSet<EventId>,
         sagas: &[&str],
     ) -> Result<Self, TestError> {
         // A timeout that is due becomes a parked message, and a tick an event.
-        let timer = next_timer(outbox, sagas).await.map_err(TestError::of)?;
+        let timer = next_timer(service, sagas).await.map_err(TestError::of)?;
         let filter = ParkedFilter::new().parked();
-        let dead_letters = outbox.dead_letters();
-        let parked = dead_letters.list(&filter, None, MAX_QUERIED).await;
+        let parked = service.list_messages(&filter, None, MAX_QUERIED).await;
         let parked = parked.map_err(TestError::of)?.messages;
-        let (next_due, mut events) = query_events(outbox).await.map_err(TestError::of)?;
+        let (next_due, mut events) = query_events(service).await.map_err(TestError::of)?;
         let has_more = events.len() >= MAX_QUERIED as usize;
         events.retain(|(message, run, ..)| !finished.contains(&(*message, run.clone())));
         Ok(Self {
@@ -86,15 +84,15 @@ impl Progress {
     }
 
     /// Whether a parked message that was not tried since `before` can run, such as a timeout.
-    pub(super) async fn has_untried<DB: Backend>(
+    pub(super) async fn has_untried(
         &self,
-        outbox: &Outbox<DB>,
+        service: &Service,
         before: &AttemptsBefore,
     ) -> Result<bool, Error> {
         if self.parked.is_empty() {
             return Ok(false);
         }
-        let (mut connection, store) = (outbox.inner.connection().await?, &outbox.inner.store);
+        let (mut connection, store) = (service.connection().await?, &service.store);
         let failed = |source| Error::database("querying parked messages")(source);
         let list = store
             .consumer_list(&mut *connection)
@@ -153,52 +151,45 @@ impl Progress {
 }
 
 /// Whether an event in the outbox is not finished, and is for a saga that has timeouts.
-pub(super) async fn has_events_before_timeouts<DB: Backend>(
-    outbox: &Outbox<DB>,
+pub(super) async fn has_events_before_timeouts(
+    service: &Service,
     finished: &HashSet<EventId>,
 ) -> Result<bool, Error> {
-    let (_, mut events) = query_events(outbox).await?;
+    let (_, mut events) = query_events(service).await?;
     events.retain(|(message, run, ..)| !finished.contains(&(*message, run.clone())));
     for saga in SagaRegistration::all() {
         let mut handlers =
             HandlerRegistration::all().filter(|handler| handler.consumer == saga.name);
         let has_events =
             handlers.any(|handler| events.iter().any(|event| event.2 == handler.event_type));
-        if has_events && next_timeout(outbox, saga.name).await?.is_some() {
+        if has_events && next_timeout(service, saga.name).await?.is_some() {
             return Ok(true);
         }
     }
     Ok(false)
 }
 
-async fn next_timeout<DB: Backend>(outbox: &Outbox<DB>, saga: &str) -> Result<Option<i64>, Error> {
+async fn next_timeout(service: &Service, saga: &str) -> Result<Option<i64>, Error> {
     let next = store_read!(
-        outbox.inner,
+        service,
         "querying the timeouts of sagas",
         next_timeouts(saga, 1)
     )?;
     Ok(next.first().map(|&(_, wait)| wait))
 }
 
-async fn next_timeouts<DB: Backend>(
-    outbox: &Outbox<DB>,
-    sagas: &[&str],
-) -> Result<Vec<i64>, Error> {
+async fn next_timeouts(service: &Service, sagas: &[&str]) -> Result<Vec<i64>, Error> {
     let mut waits = Vec::new();
     for saga in sagas {
-        waits.extend(next_timeout(outbox, saga).await?);
+        waits.extend(next_timeout(service, saga).await?);
     }
     Ok(waits)
 }
 
 /// The milliseconds until the next timeout of these sagas, or the next tick.
-async fn next_timer<DB: Backend>(
-    outbox: &Outbox<DB>,
-    sagas: &[&str],
-) -> Result<Option<i64>, Error> {
-    let mut waits = next_timeouts(outbox, sagas).await?;
+async fn next_timer(service: &Service, sagas: &[&str]) -> Result<Option<i64>, Error> {
+    let mut waits = next_timeouts(service, sagas).await?;
     if cfg!(feature = "recurring") {
-        let service = &outbox.inner;
         let state = store_read!(service, "querying the schedules", recurring_state(None))?;
         if let Some(state) = state {
             let now = millis_of_time(
@@ -213,28 +204,17 @@ async fn next_timer<DB: Backend>(
 }
 
 /// The milliseconds until the next scheduled event or timeout of these sagas.
-pub(super) async fn next_due<DB: Backend>(
-    outbox: &Outbox<DB>,
-    sagas: &[&str],
-) -> Result<Option<i64>, Error> {
-    let timeouts = next_timeouts(outbox, sagas).await?;
-    let scheduled = store_read!(outbox.inner, "querying scheduled events", next_due())?;
+pub(super) async fn next_due(service: &Service, sagas: &[&str]) -> Result<Option<i64>, Error> {
+    let timeouts = next_timeouts(service, sagas).await?;
+    let scheduled = store_read!(service, "querying scheduled events", next_due())?;
     Ok(timeouts.into_iter().chain(scheduled).min())
 }
 
-async fn query_events<DB: Backend>(
-    outbox: &Outbox<DB>,
-) -> Result<(Option<i64>, Vec<PendingEvent>), Error> {
-    let mut connection = outbox.inner.connection().await?;
-    let next_due = outbox
-        .inner
-        .store
-        .next_due(&mut *connection)
-        .await
-        .map_err(Error::database("querying scheduled events"))?;
-    let events = outbox
-        .inner
-        .store
+async fn query_events(service: &Service) -> Result<(Option<i64>, Vec<PendingEvent>), Error> {
+    let (mut connection, store) = (service.connection().await?, &service.store);
+    let next_due = store.next_due(&mut *connection).await;
+    let next_due = next_due.map_err(Error::database("querying scheduled events"))?;
+    let events = store
         .pending_events(&mut *connection, MAX_QUERIED.into())
         .await
         .map_err(Error::database("querying unpublished events"))?;

@@ -142,7 +142,7 @@ impl<DB: Backend> TestApp<DB> {
         let mut ticks = super::ticks::TickStops::new(left, has_clock);
         for _ in 0..MAX_STEPS {
             let sagas = self.running_sagas().await.map_err(TestError::of)?;
-            let next = next_due(&self.outbox, &sagas)
+            let next = next_due(&self.outbox.inner, &sagas)
                 .await
                 .map_err(TestError::of)?;
             #[cfg(feature = "recurring")]
@@ -186,11 +186,11 @@ impl<DB: Backend> TestApp<DB> {
         loop {
             self.wake();
             let finished = self.broker.finished();
-            let progress = Progress::query(&self.outbox, &finished, &sagas).await?;
+            let progress = Progress::query(&self.outbox.inner, &finished, &sagas).await?;
             if self.broker.finished().len() == finished.len()
                 && progress.has_only_parked()
                 && !progress
-                    .has_untried(&self.outbox, &AttemptsBefore::new())
+                    .has_untried(&self.outbox.inner, &AttemptsBefore::new())
                     .await
                     .map_err(TestError::of)?
             {
@@ -215,7 +215,7 @@ impl<DB: Backend> TestApp<DB> {
 
     /// These events occurred before the deadlines that are about to pass.
     async fn handle_events_before_timeouts(&self, deadline: Instant) -> Result<(), Error> {
-        while has_events_before_timeouts(&self.outbox, &self.broker.finished()).await?
+        while has_events_before_timeouts(&self.outbox.inner, &self.broker.finished()).await?
             && Instant::now() < deadline
         {
             self.outbox.inner.signals.send(Signal::Events);

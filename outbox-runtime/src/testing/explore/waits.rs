@@ -119,14 +119,14 @@ impl<DB: Backend> TestApp<DB> {
             self.wake();
             let had_calls = self.outbox.inner.fault_plan.watch_calls();
             let finished = self.broker.finished();
-            let progress = Progress::query(&self.outbox, &finished, &sagas)
+            let progress = Progress::query(&self.outbox.inner, &finished, &sagas)
                 .await?
                 .without(held);
             if self.broker.finished().len() == finished.len()
                 && progress.has_only_parked()
                 && !had_calls()
                 && !progress
-                    .has_untried(&self.outbox, before)
+                    .has_untried(&self.outbox.inner, before)
                     .await
                     .map_err(TestError::of)?
             {

@@ -8,6 +8,7 @@ use tokio::time::{Instant, sleep};
 
 use super::app::{PAUSE, TIME_LIMIT, TestApp};
 use super::error::TestError;
+use super::explore::Run;
 use super::progress::{AttemptsBefore, Progress, has_events_before_timeouts, next_due};
 use crate::app::App;
 use crate::service::store_read;
@@ -130,11 +131,11 @@ impl<DB: Backend> TestApp<DB> {
             .test_time
             .has_clock
             .load(Ordering::Relaxed);
-        let (mut left, deadline) = (delay_millis(time), Instant::now() + TIME_LIMIT);
+        let mut left = delay_millis(time);
         match has_clock {
-            true => self.settle(deadline).await?,
+            true => self.settle().await?,
             false => self
-                .handle_events_before_timeouts(deadline)
+                .handle_events_before_timeouts()
                 .await
                 .map_err(TestError::of)?,
         }
@@ -160,7 +161,7 @@ impl<DB: Backend> TestApp<DB> {
                 .await
                 .map_err(TestError::of)?;
             left -= step;
-            if let Err(error) = self.settle(Instant::now() + TIME_LIMIT).await {
+            if let Err(error) = self.settle().await {
                 return self.give_up(error, left, has_clock).await;
             }
         }
@@ -178,23 +179,42 @@ impl<DB: Backend> TestApp<DB> {
     }
 
     /// Waits until nothing can run before more time passes.
-    async fn settle(&self, deadline: Instant) -> Result<(), TestError> {
-        if let Some(run) = &self.broker.run {
-            return self.settle_in(run).await;
+    async fn settle(&self) -> Result<(), TestError> {
+        match &self.broker.run {
+            Some(run) => self.settle_in(run).await,
+            None => self
+                .wait_until_idle(None, &AttemptsBefore::new())
+                .await
+                .map(drop),
         }
-        let sagas = self.running_sagas().await.map_err(TestError::of)?;
+    }
+
+    /// Waits until each due message has had an attempt since `before`, unless it is held. Returns the failed ones.
+    /// An exploration also waits for running external calls.
+    pub(super) async fn wait_until_idle(
+        &self,
+        run: Option<&Run>,
+        before: &AttemptsBefore,
+    ) -> Result<AttemptsBefore, TestError> {
+        let (held, deadline) = (run.and_then(Run::held), Instant::now() + TIME_LIMIT);
+        let mut sagas = self.running_sagas().await.map_err(TestError::of)?;
+        sagas.retain(|&saga| Some(saga) != held);
         loop {
             self.wake();
+            let had_calls = self.outbox.inner.fault_plan.watch_calls();
             let finished = self.broker.finished();
-            let progress = Progress::query(&self.outbox.inner, &finished, &sagas).await?;
+            let progress = Progress::query(&self.outbox.inner, &finished, &sagas)
+                .await?
+                .without(held);
             if self.broker.finished().len() == finished.len()
                 && progress.has_only_parked()
+                && (run.is_none() || !had_calls())
                 && !progress
-                    .has_untried(&self.outbox.inner, &AttemptsBefore::new())
+                    .has_untried(&self.outbox.inner, before)
                     .await
                     .map_err(TestError::of)?
             {
-                return Ok(());
+                return Ok(progress.failed());
             }
             if Instant::now() >= deadline {
                 return Err(self.timed_out(&progress));
@@ -214,7 +234,8 @@ impl<DB: Backend> TestApp<DB> {
     }
 
     /// These events occurred before the deadlines that are about to pass.
-    async fn handle_events_before_timeouts(&self, deadline: Instant) -> Result<(), Error> {
+    async fn handle_events_before_timeouts(&self) -> Result<(), Error> {
+        let deadline = Instant::now() + TIME_LIMIT;
         while has_events_before_timeouts(&self.outbox.inner, &self.broker.finished()).await?
             && Instant::now() < deadline
         {

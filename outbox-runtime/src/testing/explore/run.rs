@@ -127,7 +127,7 @@ impl Run {
         length.checked_sub(lock(&self.phases).len().checked_sub(from)?)
     }
 
-    pub(super) fn held(&self) -> Option<&'static str> {
+    pub(in crate::testing) fn held(&self) -> Option<&'static str> {
         let plan = lock(&self.plan);
         plan.delayed.filter(|_| plan.is_held).map(|name| name.shown)
     }

@@ -3,14 +3,12 @@
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use tokio::time::{Instant, sleep};
 
 use super::outcome::Outcome;
 use super::run::Run;
 use crate::lock::lock;
 use crate::store::{Backend, Signal};
-use crate::testing::app::{PAUSE, TIME_LIMIT};
-use crate::testing::progress::{AttemptsBefore, Progress, RETRIES};
+use crate::testing::progress::{AttemptsBefore, RETRIES};
 use crate::testing::{TestApp, TestError};
 
 type Wait<'a> = BoxFuture<'a, Result<(), TestError>>;
@@ -47,7 +45,8 @@ impl<DB: Backend> TestApp<DB> {
     /// Retries a crashed message, so that neither a later delivery nor a timeout overtakes it.
     pub(in crate::testing) fn recover<'a>(&'a self, run: &'a Run) -> Wait<'a> {
         Box::pin(async move {
-            self.wait_until_idle(run, &AttemptsBefore::new()).await?;
+            self.wait_until_idle(Some(run), &AttemptsBefore::new())
+                .await?;
             if run.take_crash() {
                 self.retry_failed(run, 1).await?;
             }
@@ -91,11 +90,13 @@ impl<DB: Backend> TestApp<DB> {
 
     /// Retries until the same messages have failed in `rounds` rounds. They may need the held consumer, so it is no error.
     async fn retry_failed(&self, run: &Run, rounds: u32) -> Result<(), TestError> {
-        let mut failed = self.wait_until_idle(run, &AttemptsBefore::new()).await?;
+        let mut failed = self
+            .wait_until_idle(Some(run), &AttemptsBefore::new())
+            .await?;
         let mut left = rounds;
         while left > 0 && !failed.is_empty() {
             self.make_retries_due().await.map_err(TestError::of)?;
-            let next = self.wait_until_idle(run, &failed).await?;
+            let next = self.wait_until_idle(Some(run), &failed).await?;
             left = if next.keys().eq(failed.keys()) {
                 left - 1
             } else {
@@ -104,38 +105,5 @@ impl<DB: Backend> TestApp<DB> {
             failed = next;
         }
         Ok(())
-    }
-
-    /// Waits until each due message has had an attempt since `before`, unless it is held. Returns the failed ones.
-    async fn wait_until_idle(
-        &self,
-        run: &Run,
-        before: &AttemptsBefore,
-    ) -> Result<AttemptsBefore, TestError> {
-        let (held, deadline) = (run.held(), Instant::now() + TIME_LIMIT);
-        let mut sagas = self.running_sagas().await.map_err(TestError::of)?;
-        sagas.retain(|&saga| Some(saga) != held);
-        loop {
-            self.wake();
-            let had_calls = self.outbox.inner.fault_plan.watch_calls();
-            let finished = self.broker.finished();
-            let progress = Progress::query(&self.outbox.inner, &finished, &sagas)
-                .await?
-                .without(held);
-            if self.broker.finished().len() == finished.len()
-                && progress.has_only_parked()
-                && !had_calls()
-                && !progress
-                    .has_untried(&self.outbox.inner, before)
-                    .await
-                    .map_err(TestError::of)?
-            {
-                return Ok(progress.failed());
-            }
-            if Instant::now() >= deadline {
-                return Err(self.timed_out(&progress));
-            }
-            sleep(PAUSE).await;
-        }
     }
 }

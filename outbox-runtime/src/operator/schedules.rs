@@ -8,13 +8,14 @@ use time::OffsetDateTime;
 
 use super::mode::Mode;
 use super::tenants::NO_TENANTS;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{Advance, Backend, Error, OVERDUE_AFTER, RecurringRow, Signal, time_of_millis};
 use crate::unit_of_work::Outbox;
 
 /// The maximum `limit` of a list.
 pub const MAX_LIMIT: u32 = 1_000;
 const READING: &str = "reading the schedules";
+const RAISING: &str = "raising a tick";
 
 /// The schedule of a recurring event.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -149,32 +150,18 @@ impl Service {
         limit: u32,
     ) -> Result<Vec<Schedule>, Error> {
         Error::check_range("limit", limit.into(), MAX_LIMIT.into())?;
-        let (mut connection, failed) = (self.connection().await?, |error| {
-            Error::database(READING)(error)
-        });
-        if !self
-            .store
-            .has_recurring(&mut *connection)
-            .await
-            .map_err(failed)?
-        {
-            return Ok(Vec::new());
-        }
-        let now = self
-            .store
-            .current_time(&mut *connection)
-            .await
-            .map_err(failed)?;
-        let from = from.replace('\0', "");
-        let rows = self
-            .store
-            .list_recurring(&mut *connection, &from, limit)
-            .await;
-        Ok(rows
-            .map_err(failed)?
-            .into_iter()
-            .map(|row| self.schedule(row, now))
-            .collect())
+        let (mut connection, store) = (self.connection().await?, &*self.store);
+        let (connection, from) = (&mut *connection, from.replace('\0', ""));
+        let read = async {
+            if !store.has_recurring(connection).await? {
+                return Ok(Vec::new());
+            }
+            let now = store.current_time(connection).await?;
+            let rows = store.list_recurring(connection, &from, limit).await?;
+            let schedules = rows.into_iter().map(|row| self.schedule(row, now));
+            Ok(schedules.collect())
+        };
+        read.await.map_err(Error::database(READING))
     }
 
     async fn find_schedule(&self, name: &str) -> Result<Schedule, ScheduleError> {
@@ -189,36 +176,29 @@ impl Service {
         name: &str,
         mode: Mode,
     ) -> Result<Schedule, ScheduleError> {
-        let failed = |error| Error::database("raising a tick")(error);
+        let failed = |error| Error::database(RAISING)(error);
         let listed = self.find_schedule(name).await?;
         let Mode::Apply(note) = mode else {
-            let now = self
-                .store
-                .current_time(&mut *self.connection().await?)
-                .await;
-            return self.with_extra_tick(listed, now.map_err(failed)?);
+            let now = store_read!(self, RAISING, current_time())?;
+            return self.with_extra_tick(listed, now);
         };
         let mut transaction = self.begin_write().await?;
-        let connection = transaction.connection();
-        let row = self
-            .store
-            .lock_recurring(connection, name)
-            .await
-            .map_err(failed)?;
-        let row = row.ok_or_else(|| not_found(name))?;
-        let now = self.store.current_time(connection).await.map_err(failed)?;
+        let (connection, store) = (transaction.connection(), &*self.store);
+        let row = store.lock_recurring(connection, name).await;
+        let row = row.map_err(failed)?.ok_or_else(|| not_found(name))?;
+        let now = store.current_time(connection).await.map_err(failed)?;
         let schedule = self.with_extra_tick(self.schedule(row.clone(), now), now)?;
         let mut advance = Advance::of(&row);
         advance
             .ticks
             .extend(schedule.last_at.map(OffsetDateTime::unix_timestamp));
         let ahead = self.test_time.calendar_offset();
-        self.store
+        store
             .raise_ticks(connection, &[advance], ahead)
             .await
             .map_err(failed)?;
         let note = note.row(self.clock.new_id());
-        self.store
+        store
             .add_note(connection, "raise_schedule", name, note)
             .await
             .map_err(failed)?;

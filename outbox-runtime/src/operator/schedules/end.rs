@@ -109,25 +109,21 @@ impl Service {
         let mut transaction = self.begin_write().await?;
         let (connection, store) = (transaction.connection(), &*self.store);
         let mut ended = Vec::new();
-        for name in names {
-            // If tenants share their keys, another one can have replaced the schedule.
-            store
-                .lock_recurring(connection, name)
-                .await
-                .map_err(failed)?;
-            let locked = store.recurring_tenants(connection, tenants, name, 1).await;
-            if locked.map_err(failed)? == [(name.clone(), Some(tenant.to_owned()))] {
-                store
-                    .remove_recurring(connection, name)
-                    .await
-                    .map_err(failed)?;
-                ended.push(name.clone());
+        let end = async {
+            for name in names {
+                // If tenants share their keys, another one can have replaced the schedule.
+                store.lock_recurring(connection, name).await?;
+                let locked = store.recurring_tenants(connection, tenants, name, 1);
+                if locked.await? == [(name.clone(), Some(tenant.to_owned()))] {
+                    store.remove_recurring(connection, name).await?;
+                    ended.push(name.clone());
+                }
             }
-        }
-        store
-            .add_note(connection, "end_tenant_schedules", tenant, note)
-            .await
-            .map_err(failed)?;
+            store
+                .add_note(connection, "end_tenant_schedules", tenant, note)
+                .await
+        };
+        end.await.map_err(failed)?;
         transaction.commit().await?;
         Ok(ended)
     }

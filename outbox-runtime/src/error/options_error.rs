@@ -16,7 +16,8 @@ use std::ops::RangeInclusive;
 ///     "invalid consumer options: `batch` must be at least 1, got 0"
 /// );
 /// ```
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("invalid {part} options: {}", .invalid.join("; "))]
 pub struct OptionsError {
     part: &'static str,
     invalid: Vec<String>,
@@ -35,19 +36,6 @@ impl OptionsError {
         }
     }
 }
-
-impl fmt::Display for OptionsError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
-            f,
-            "invalid {} options: {}",
-            self.part,
-            self.invalid.join("; ")
-        )
-    }
-}
-
-impl std::error::Error for OptionsError {}
 
 /// Returns an error text if the value is below the minimum.
 pub(crate) fn check_min<T: PartialOrd + fmt::Debug>(

@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 use super::Host;
 use crate::broker::cloud_events::derived_id;
 use crate::broker::foreign::ForeignTopic;
-use crate::broker::{BrokerError, BrokerOptions, Subscription};
+use crate::broker::{BrokerError, BrokerOptions, Gap, Subscription, Topics};
 use crate::domain::{Metadata, part_of};
 
 /// A source of messages for a subscription: a partition of a topic, or a foreign topic.
@@ -19,6 +19,18 @@ pub(crate) struct Source {
 impl Source {
     pub(crate) const fn is_foreign(&self) -> bool {
         self.partition.is_none()
+    }
+
+    /// The report that an unknown number of its messages was removed.
+    pub(crate) fn gap(&self, topics: &Topics) -> Gap {
+        Gap {
+            topic: match self.is_foreign() {
+                true => self.topic.clone(),
+                false => topics.full_name(&self.topic, '.'),
+            },
+            partition: self.partition.map(u32::from),
+            messages: None,
+        }
     }
 }
 

@@ -30,6 +30,8 @@ pub(crate) struct TopicReader {
     /// Our own topics that can't be read. Foreign topics do not degrade the health.
     pub(crate) unreadable: UnreadableTopics,
     pub(crate) gaps: Gaps,
+    /// The problem of the broker's client. It is reported if all topics can be read.
+    pub(crate) client_problem: Box<dyn Fn() -> Option<String> + Send>,
 }
 
 impl TopicReader {
@@ -42,6 +44,7 @@ impl TopicReader {
             redelivery: Redelivery::default(),
             unreadable: UnreadableTopics::default(),
             gaps: Gaps::default(),
+            client_problem: Box::new(|| None),
         }
     }
 
@@ -136,7 +139,7 @@ impl Deliveries for TopicReader {
     }
 
     fn problem(&self) -> Option<String> {
-        self.unreadable.problem()
+        self.unreadable.problem().or_else(&self.client_problem)
     }
 
     fn take_gaps(&mut self) -> Vec<Gap> {

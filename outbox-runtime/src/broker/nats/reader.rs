@@ -7,7 +7,6 @@ use std::time::{Duration, SystemTime};
 
 use async_nats::jetstream::consumer::pull::{Config, MessagesError, MessagesErrorKind};
 use async_nats::{RequestErrorKind, Subject, jetstream};
-use async_trait::async_trait;
 use futures_util::StreamExt;
 use futures_util::stream::once;
 use tokio::sync::watch;
@@ -18,7 +17,6 @@ use tracing::error;
 use super::api::unix_nanos;
 use super::changes::ChangeWatch;
 use super::checkpoint::Progress;
-use super::client_errors::ClientErrors;
 use super::connection::Connection;
 use super::consumer::take_over;
 use super::gaps::{LastReceived, is_gap, is_removed, previous};
@@ -30,7 +28,7 @@ use crate::broker::adapter::{
 use crate::broker::cloud_events::{Binding, Decoder};
 use crate::broker::group::InboxLabel;
 use crate::broker::raw::{Headers, RawView};
-use crate::broker::{BoxError, BrokerError, Deliveries, Delivery, Gap, Subscription};
+use crate::broker::{BoxError, Deliveries, Delivery, Subscription};
 use crate::lock::lock;
 
 /// Interval of the server's heartbeats while there are no messages.
@@ -75,31 +73,6 @@ struct OpenStream {
     _tasks: [AbortOnDropHandle<()>; 2],
 }
 
-/// The deliveries of a subscription, with the errors of its connection.
-struct NatsDeliveries {
-    topics: TopicReader,
-    errors: Arc<ClientErrors>,
-}
-
-#[async_trait]
-impl Deliveries for NatsDeliveries {
-    async fn next(&mut self) -> Result<Option<Delivery>, BrokerError> {
-        self.topics.next().await
-    }
-
-    fn trouble(&self) -> Option<String> {
-        self.problem()
-    }
-
-    fn problem(&self) -> Option<String> {
-        self.topics.problem().or_else(|| self.errors.repeated())
-    }
-
-    fn take_gaps(&mut self) -> Vec<Gap> {
-        self.topics.take_gaps()
-    }
-}
-
 pub(super) async fn subscribe(
     broker: &NatsBroker,
     subscription: &Subscription,
@@ -117,6 +90,7 @@ pub(super) async fn subscribe(
     };
     topics.add(once(disconnected).boxed());
     let errors = Arc::clone(&connection.errors);
+    topics.client_problem = Box::new(move || errors.repeated());
     let reader = Arc::new(Reader {
         broker: broker.clone(),
         group: subscription.group.clone(),
@@ -135,7 +109,7 @@ pub(super) async fn subscribe(
     topics
         .open(broker.options.sources(subscription), open)
         .await?;
-    Ok(Box::new(NatsDeliveries { topics, errors }))
+    Ok(Box::new(topics))
 }
 
 impl Reader {
@@ -309,14 +283,7 @@ impl Reader {
     }
 
     fn report_gap(&self, source: &Source) {
-        self.gaps.insert(Gap {
-            topic: match source.is_foreign() {
-                true => source.topic.clone(),
-                false => self.broker.options.topics.full_name(&source.topic, '.'),
-            },
-            partition: source.partition.map(u32::from),
-            messages: None,
-        });
+        self.gaps.insert(source.gap(&self.broker.options.topics));
     }
 
     async fn acknowledge(self: Arc<Self>, reply: Subject) -> Result<(), BoxError> {

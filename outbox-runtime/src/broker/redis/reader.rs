@@ -21,7 +21,7 @@ use crate::broker::adapter::{
 };
 use crate::broker::cloud_events::{Binding, Decoder};
 use crate::broker::group::InboxLabel;
-use crate::broker::{BoxError, Deliveries, Delivery, Gap, Subscription};
+use crate::broker::{BoxError, Deliveries, Delivery, Subscription};
 use crate::clock::Clock;
 use crate::lock::lock;
 
@@ -316,15 +316,7 @@ impl Reader {
 
     /// Reports entries that were removed before the group handled them.
     fn report_gap(&self, source: &Source) {
-        let topics = &self.broker.options.topics;
-        self.gaps.insert(Gap {
-            topic: match source.is_foreign() {
-                true => source.topic.clone(),
-                false => topics.full_name(&source.topic, '.'),
-            },
-            partition: source.partition.map(u32::from),
-            messages: None,
-        });
+        self.gaps.insert(source.gap(&self.broker.options.topics));
     }
 
     /// Waits until a stream has a new entry, or for [`MAX_WAIT`]. The connection is opened at the first call.

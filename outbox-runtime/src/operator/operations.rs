@@ -338,7 +338,12 @@ pub trait Operations: HasService + Debug + Send + Sync {
         others: &[Arc<dyn Operations>],
         mode: Mode,
         progress: &mut (dyn FnMut(Republished) + Send),
-    ) -> Result<Republished, RepublishError>;
+    ) -> Result<Republished, RepublishError> {
+        let inboxes = others.iter().map(|other| other.__service().clone());
+        request
+            .change(self.__service(), inboxes.collect(), mode, progress)
+            .await
+    }
 
     /// See [`Cleaner::purge`](crate::retention::Cleaner::purge). A dry run is an [estimate](crate::retention::Cleaner::preview).
     async fn purge(

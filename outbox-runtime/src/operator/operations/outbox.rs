@@ -1,7 +1,5 @@
 //! The operations that need an [`Outbox`]. The trait passes the others on to the service.
 
-use std::sync::Arc;
-
 use async_trait::async_trait;
 
 use super::Operations;
@@ -10,7 +8,6 @@ use crate::operator::dead_letters::{DeadLetterError, ParkedDetails, ParkedId};
 use crate::operator::mode::Mode;
 use crate::operator::pause::{PauseError, PauseReport};
 use crate::operator::purge::PurgeError;
-use crate::operator::republish::{RepublishError, RepublishRequest, Republished};
 use crate::operator::sagas::{SagaAction, SagaReport, SagasError};
 use crate::retention::{Cleaner, Removed, Retention};
 use crate::store::{Backend, Error};
@@ -42,20 +39,6 @@ impl<DB: Backend> Operations for Outbox<DB> {
 
     async fn resume_consumer(&self, consumer: &str, mode: Mode) -> Result<PauseReport, PauseError> {
         Outbox::resume_consumer(self, consumer, mode).await
-    }
-
-    async fn republish(
-        &self,
-        request: &mut RepublishRequest,
-        others: &[Arc<dyn Operations>],
-        mode: Mode,
-        progress: &mut (dyn FnMut(Republished) + Send),
-    ) -> Result<Republished, RepublishError> {
-        let inboxes = others
-            .iter()
-            .map(|other| other.__service().clone())
-            .collect();
-        request.change(self, inboxes, mode, progress).await
     }
 
     async fn purge(

@@ -4,20 +4,18 @@ use time::OffsetDateTime;
 
 use super::error::RepublishError;
 use super::report::Republished;
-use super::run::Republish;
+use super::run::RepublishState;
 use crate::operator::mode::Mode;
 use crate::service::Service;
-use crate::store::Backend;
-use crate::unit_of_work::Outbox;
 
-/// The options of a [`Republish`] without its database, for
+/// The options of a [`Republish`](super::Republish) without its database, for
 /// [`Operations::republish`](crate::operations::Operations::republish).
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RepublishRequest {
     /// The consumer that gets the events.
     pub consumer: String,
-    /// Its group, if it belongs to [another service](Republish::of_other_service).
+    /// Its group, if it belongs to [another service](super::Republish::of_other_service).
     pub group: Option<String>,
     /// Only events of these types. Default: all.
     pub event_types: Option<Vec<String>>,
@@ -29,11 +27,11 @@ pub struct RepublishRequest {
     pub before: Option<OffsetDateTime>,
     /// Only events with these log ids. Default: all.
     pub positions: RangeInclusive<i64>,
-    /// See [`Republish::allow_repeated_effects`]. Default: `false`.
+    /// See [`Republish::allow_repeated_effects`](super::Republish::allow_repeated_effects). Default: `false`.
     pub allow_repeated_effects: bool,
-    /// See [`Republish::skip_passed`]. Default: `false`.
+    /// See [`Republish::skip_passed`](super::Republish::skip_passed). Default: `false`.
     pub skip_passed: bool,
-    /// The number of log ids that a dry run [searches](Republish::dry_run_newest). Default: all.
+    /// The number of log ids that a dry run [searches](super::Republish::dry_run_newest). Default: all.
     pub dry_run_limit: u64,
 }
 
@@ -54,18 +52,18 @@ impl RepublishRequest {
         }
     }
 
-    pub(crate) async fn change<DB: Backend>(
+    pub(crate) async fn change(
         &mut self,
-        outbox: &Outbox<DB>,
+        service: &Service,
         other_inboxes: Vec<Service>,
         mode: Mode,
         progress: &mut (dyn FnMut(Republished) + Send),
     ) -> Result<Republished, RepublishError> {
-        let mut run = self.select(outbox);
-        run.state.other_inboxes = other_inboxes;
+        let mut run = RepublishState::new(service, self);
+        run.other_inboxes = other_inboxes;
         let Mode::Apply(note) = mode else {
-            run.exclude_later_events().await?;
-            self.positions = *self.positions.start()..=run.state.up_to;
+            (_, run.up_to) = run.existing_events().await?;
+            self.positions = *self.positions.start()..=run.up_to;
             return run.dry_run_newest(self.dry_run_limit).await;
         };
         let mut totals = Republished::default();
@@ -74,33 +72,5 @@ impl RepublishRequest {
             progress(totals);
         }
         Ok(totals)
-    }
-
-    fn select<DB: Backend>(&self, outbox: &Outbox<DB>) -> Republish<DB> {
-        let mut run = outbox
-            .republish(&self.consumer)
-            .positions(self.positions.clone());
-        if let Some(group) = &self.group {
-            run = run.of_other_service(group);
-        }
-        if let Some(names) = &self.event_types {
-            run = run.event_types(names);
-        }
-        if let Some((aggregate_type, id)) = &self.aggregate {
-            run = run.aggregate(aggregate_type, id);
-        }
-        if let Some(since) = self.since {
-            run = run.since(since);
-        }
-        if let Some(before) = self.before {
-            run = run.before(before);
-        }
-        if self.allow_repeated_effects {
-            run = run.allow_repeated_effects();
-        }
-        if self.skip_passed {
-            run = run.skip_passed();
-        }
-        run
     }
 }

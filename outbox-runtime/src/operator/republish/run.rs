@@ -8,6 +8,7 @@ use uuid::Uuid;
 
 use super::error::RepublishError;
 use super::report::Republished;
+use super::request::RepublishRequest;
 use crate::domain::{REPEATED_EFFECTS, REPUBLISH_RUN, REPUBLISHED_FOR, REPUBLISHED_GROUP};
 use crate::operator::note::Note;
 use crate::service::{Service, store_read};
@@ -48,7 +49,7 @@ pub(super) const READING: &str = "reading events to republish";
 #[derive(Debug)]
 #[must_use = "a `Republish` does nothing until you call `finish` or `next_chunk`"]
 pub struct Republish<DB: Backend> {
-    pub(super) state: RepublishState,
+    state: RepublishState,
     database: PhantomData<fn() -> DB>,
 }
 
@@ -83,21 +84,7 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// Choose the events with the methods of [`Republish`], and call [`Republish::finish`].
     pub fn republish(&self, consumer: impl Into<String>) -> Republish<DB> {
-        let state = RepublishState {
-            service: self.inner.service.clone(),
-            consumer: consumer.into(),
-            stored_name: OnceLock::new(),
-            other_group: None,
-            other_inboxes: Vec::new(),
-            allows_repeated_effects: false,
-            skips_passed: false,
-            passed: None,
-            criteria: EventCriteria::default(),
-            after: i64::MIN,
-            up_to: i64::MAX,
-            run: self.inner.clock.new_id(),
-            so_far: Republished::default(),
-        };
+        let state = RepublishState::new(&self.inner, &RepublishRequest::new(consumer));
         Republish {
             state,
             database: PhantomData,
@@ -138,16 +125,7 @@ impl<DB: Backend> Republish<DB> {
 
     /// Only events with these log ids: their ids in `outbox_message`.
     pub fn positions(mut self, positions: impl RangeBounds<i64>) -> Self {
-        self.state.after = match positions.start_bound() {
-            Bound::Included(first) => first.saturating_sub(1),
-            Bound::Excluded(after) => *after,
-            Bound::Unbounded => i64::MIN,
-        };
-        self.state.up_to = match positions.end_bound() {
-            Bound::Included(last) => *last,
-            Bound::Excluded(end) => end.saturating_sub(1),
-            Bound::Unbounded => i64::MAX,
-        };
+        (self.state.after, self.state.up_to) = after_and_up_to(&positions);
         self
     }
 
@@ -261,7 +239,48 @@ impl<DB: Backend> Republish<DB> {
     }
 }
 
+/// The position before the first one of a range, and its last one.
+fn after_and_up_to(positions: &impl RangeBounds<i64>) -> (i64, i64) {
+    let after = match positions.start_bound() {
+        Bound::Included(first) => first.saturating_sub(1),
+        Bound::Excluded(after) => *after,
+        Bound::Unbounded => i64::MIN,
+    };
+    match positions.end_bound() {
+        Bound::Included(last) => (after, *last),
+        Bound::Excluded(end) => (after, end.saturating_sub(1)),
+        Bound::Unbounded => (after, i64::MAX),
+    }
+}
+
 impl RepublishState {
+    pub(super) fn new(service: &Service, request: &RepublishRequest) -> Self {
+        let (aggregate_type, aggregate_id) = request.aggregate.clone().unzip();
+        let (after, up_to) = after_and_up_to(&request.positions);
+        Self {
+            service: service.clone(),
+            consumer: request.consumer.clone(),
+            stored_name: OnceLock::new(),
+            other_group: request.group.clone(),
+            other_inboxes: Vec::new(),
+            allows_repeated_effects: request.allow_repeated_effects,
+            skips_passed: request.skip_passed,
+            passed: None,
+            criteria: EventCriteria {
+                event_types: request.event_types.clone(),
+                aggregate_type,
+                aggregate_id,
+                aggregate_ids: None,
+                since: request.since,
+                before: request.before,
+            },
+            after,
+            up_to,
+            run: service.clock.new_id(),
+            so_far: Republished::default(),
+        }
+    }
+
     pub(crate) async fn dry_run_newest(
         &self,
         positions: u64,
@@ -362,7 +381,7 @@ impl RepublishState {
     }
 
     /// The range of ids to process, limited to the events that exist: above the first one, up to the second one.
-    async fn existing_events(&self) -> Result<(i64, i64), Error> {
+    pub(super) async fn existing_events(&self) -> Result<(i64, i64), Error> {
         let (first, last) = self.outbox_range().await?;
         let after = self.after.max(first.saturating_sub(1));
         Ok((after, self.up_to.min(last)))

@@ -67,14 +67,10 @@ impl Declared {
     async fn replace(&mut self, service: &Service) -> Result<(), Error> {
         let (store, failed) = (&*service.store, |error| Error::database(RAISING)(error));
         let mut transaction = service.begin_own().await?;
-        let stored = store
-            .lock_recurring(transaction.connection(), &self.name)
-            .await;
+        let connection = transaction.connection();
+        let stored = store.lock_recurring(connection, &self.name).await;
         let stored = stored.map_err(failed)?;
-        let now = store
-            .current_time(transaction.connection())
-            .await
-            .map_err(failed)?;
+        let now = store.current_time(connection).await.map_err(failed)?;
         let (mut since, mut raised) = (now, ticks::Raised::default());
         let ahead = service.test_time.calendar_offset();
         if let Some(row) = &stored {
@@ -88,18 +84,12 @@ impl Declared {
                 ends_at.saturating_sub(time::Duration::seconds(LEASE.as_secs().cast_signed())),
             );
             let until = since.saturating_add(ahead).unix_timestamp();
-            raised = ticks::raise(service, &mut transaction, slice::from_ref(row), until).await?;
+            raised = ticks::raise(service, connection, slice::from_ref(row), until).await?;
         }
         let next = self.cron.next_after(since.saturating_add(ahead));
         if let Some(next) = next.filter(|_| !raised.has_more) {
             let lease = Some((self.fingerprint.as_str(), LEASE));
-            let put = store.put_recurring(
-                transaction.connection(),
-                &self.name,
-                &self.event,
-                (next, None),
-                lease,
-            );
+            let put = store.put_recurring(connection, &self.name, &self.event, (next, None), lease);
             put.await.map_err(failed)?;
             self.waits_since = None;
         }

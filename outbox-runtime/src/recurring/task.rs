@@ -88,15 +88,16 @@ impl RecurringTask {
     async fn raise_due(&self, now: OffsetDateTime) -> Result<bool, Error> {
         let (service, own) = (&self.service, self.fingerprints());
         let mut transaction = service.begin_own().await?;
+        let connection = transaction.connection();
         let rows = service
             .store
-            .due_recurring(transaction.connection(), now, &own, CHUNK)
+            .due_recurring(connection, now, &own, CHUNK)
             .await;
         let rows = rows.map_err(Error::database(RAISING))?;
         if rows.is_empty() {
             return transaction.rollback().await.map(|()| false);
         }
-        let raised = ticks::raise(service, &mut transaction, &rows, now.unix_timestamp()).await?;
+        let raised = ticks::raise(service, connection, &rows, now.unix_timestamp()).await?;
         transaction.commit().await?;
         raised.report(service);
         Ok(true)

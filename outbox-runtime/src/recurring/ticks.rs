@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use crate::error::error_text;
 use crate::policy::cron::{Cron, CronError, Missed};
-use crate::service::{Service, WriteTransaction};
-use crate::store::{Advance, Error, RecurringRow, Signal};
+use crate::service::Service;
+use crate::store::{Advance, Error, RecurringRow, Session, Signal};
 use crate::telemetry::metrics::MISSED_TICKS;
 
 pub(super) const RAISING: &str = "raising recurring events";
@@ -25,7 +25,7 @@ pub(super) struct Raised {
 /// Raises the ticks up to a Unix second. A row that can't be evaluated is marked, so that it delays no other.
 pub(super) async fn raise(
     service: &Service,
-    transaction: &mut WriteTransaction,
+    connection: &mut dyn Session,
     rows: &[RecurringRow],
     until: i64,
 ) -> Result<Raised, Error> {
@@ -57,9 +57,7 @@ pub(super) async fn raise(
         advances.push(advance);
     }
     let ahead = service.test_time.calendar_offset();
-    let stored = service
-        .store
-        .raise_ticks(transaction.connection(), &advances, ahead);
+    let stored = service.store.raise_ticks(connection, &advances, ahead);
     stored.await.map_err(Error::database(RAISING))?;
     Ok(raised)
 }

@@ -221,15 +221,10 @@ fn tokens(sql: &str) -> impl Iterator<Item = &str> {
         let first = rest.chars().next()?;
         let is_word = |c: char| c.is_alphanumeric() || c == '_';
         let length = match first {
-            '\'' | '"' => rest
-                .chars()
-                .skip(1)
-                .position(|c| c == first)
-                .map_or(rest.len(), |n| {
-                    rest.char_indices()
-                        .nth(n + 2)
-                        .map_or(rest.len(), |(at, _)| at)
-                }),
+            '\'' | '"' => {
+                let closing = rest.match_indices(first).nth(1);
+                closing.map_or(rest.len(), |(at, _)| at + 1)
+            }
             '-' if rest.starts_with("--") => rest.find('\n').unwrap_or(rest.len()),
             c if is_word(c) => rest.find(|c| !is_word(c)).unwrap_or(rest.len()),
             c => c.len_utf8(),

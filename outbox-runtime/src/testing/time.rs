@@ -50,18 +50,11 @@ impl<DB: Backend> TestApp<DB> {
     pub async fn start_at( // for chrono, jiff or `SystemTime`, call `start_at_time`
         app: App<DB>, now: OffsetDateTime,
     ) -> Result<Self, TestError> {
-        let outbox = app.outbox();
-        outbox
-            .inner
-            .test_time
-            .has_clock
-            .store(true, Ordering::Relaxed);
+        let (outbox, time) = (app.outbox(), &app.outbox().inner.test_time);
+        time.has_clock.store(true, Ordering::Relaxed);
         // Rounded up, so that the clock is never before `now`.
         let millis = (now - outbox.now()).whole_milliseconds() + 1;
-        outbox
-            .inner
-            .test_time
-            .add(i64::try_from(millis).unwrap_or_default());
+        time.add(i64::try_from(millis).unwrap_or_default());
         Self::start(app).await
     }
 
@@ -125,12 +118,8 @@ impl<DB: Backend> TestApp<DB> {
     }
 
     pub(super) async fn step_through(&self, time: Duration) -> Result<(), TestError> {
-        let has_clock = self
-            .outbox
-            .inner
-            .test_time
-            .has_clock
-            .load(Ordering::Relaxed);
+        let service = &self.outbox.inner;
+        let has_clock = service.test_time.has_clock.load(Ordering::Relaxed);
         let mut left = delay_millis(time);
         match has_clock {
             true => self.settle().await?,
@@ -143,15 +132,10 @@ impl<DB: Backend> TestApp<DB> {
         let mut ticks = super::ticks::TickStops::new(left, has_clock);
         for _ in 0..MAX_STEPS {
             let sagas = self.running_sagas().await.map_err(TestError::of)?;
-            let next = next_due(&self.outbox.inner, &sagas)
-                .await
-                .map_err(TestError::of)?;
+            let next = next_due(service, &sagas).await.map_err(TestError::of)?;
             #[cfg(feature = "recurring")]
             let next = {
-                let tick = ticks
-                    .next(&self.outbox.inner)
-                    .await
-                    .map_err(TestError::of)?;
+                let tick = ticks.next(service).await.map_err(TestError::of)?;
                 next.into_iter().chain(tick).min()
             };
             let Some(step) = next.map(|wait| wait.max(0)).filter(|&wait| wait < left) else {

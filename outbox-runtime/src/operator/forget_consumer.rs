@@ -36,7 +36,7 @@ impl<DB: Backend> Outbox<DB> {
 
 impl Service {
     async fn needs_reader(&self, name: &str) -> Result<bool, Error> {
-        let status = Box::pin(self.status()).await?;
+        let status = Box::pin(self.short_status()).await?;
         let mut readers = status.readers.iter();
         Ok(readers.any(|one| one.name() == name && status.needs_reader(one)))
     }

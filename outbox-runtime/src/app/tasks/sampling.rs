@@ -171,7 +171,7 @@ impl Sampler {
 
     /// Reads the status, and the age of the oldest dead letter.
     async fn read(&self) -> Result<(Status, Duration), Error> {
-        let status = Box::pin(self.service.status()).await?;
+        let status = Box::pin(self.service.short_status()).await?;
         let oldest = store_read!(
             self.service,
             "finding the oldest dead letter",

@@ -171,16 +171,20 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// Cancel safe. Its only write is one transaction, which stores an [incident](crate::incidents) of reused ids.
     pub async fn status(&self) -> Result<Status, Error> {
-        let mut status = self.inner.status().await?;
-        let mut connection = self.inner.connection().await?;
-        let jobs = status.read_jobs(&*self.inner.store, &mut *connection).await;
-        jobs.map(|()| status).map_err(Error::database(READING))
+        self.inner.status().await
     }
 }
 
 impl Service {
-    /// Leaves out the queues and the final failures of jobs. No metric needs them, and each instance samples the status.
     pub(crate) async fn status(&self) -> Result<Status, Error> {
+        let mut status = self.short_status().await?;
+        let mut connection = self.connection().await?;
+        let jobs = status.read_jobs(&*self.store, &mut *connection).await;
+        jobs.map(|()| status).map_err(Error::database(READING))
+    }
+
+    /// Leaves out the queues and the final failures of jobs. No metric needs them, and each instance samples the status.
+    pub(crate) async fn short_status(&self) -> Result<Status, Error> {
         let mut connection = self.connection().await?;
         let status = self.read_status(&mut *connection).await;
         let mut status = status.map_err(Error::database(READING))?;

@@ -150,7 +150,6 @@ impl Store {
         let query = self
             .sql
             .consumers_register
-            .query()
             .bind(handlers)
             .bind(is_change)
             .bind(group);
@@ -165,12 +164,7 @@ impl Store {
         name: &str,
     ) -> SqlResult<()> {
         let event_type = ConsumerMark::Name(name).to_string();
-        let query = self
-            .sql
-            .consumers_rename
-            .query()
-            .bind(stored)
-            .bind(&event_type);
+        let query = self.sql.consumers_rename.bind(stored).bind(&event_type);
         query.run(connection).await
     }
 
@@ -181,7 +175,7 @@ impl Store {
         consumer: &str,
     ) -> SqlResult<()> {
         let mark = ConsumerMark::History.to_string();
-        let query = self.sql.history_begin.query().bind(consumer);
+        let query = self.sql.history_begin.bind(consumer);
         query.bind(&mark).run(connection).await
     }
 
@@ -193,7 +187,7 @@ impl Store {
     ) -> SqlResult<bool> {
         self.change_list(connection).await?;
         let mark = ConsumerMark::History.to_string();
-        let query = self.sql.history_end.query().bind(consumer);
+        let query = self.sql.history_end.bind(consumer);
         Ok(query.bind(&mark).count_changes(connection).await? > 0)
     }
 
@@ -205,12 +199,7 @@ impl Store {
         consumer: Option<&str>,
         unseen_for: Duration,
     ) -> SqlResult<bool> {
-        let query = self
-            .sql
-            .consumers_end
-            .query()
-            .bind(consumer)
-            .bind(unseen_for);
+        let query = self.sql.consumers_end.bind(consumer).bind(unseen_for);
         query.one(connection).await
     }
 }

@@ -34,7 +34,7 @@ impl Store {
                 Value::integers(samples.values().map(|one| delay_millis(one.0.max(one.1)))),
             ),
         ]);
-        let query = self.sql.delay_store.query().bind(instance).bind(rows);
+        let query = self.sql.delay_store.bind(instance).bind(rows);
         query.run(connection).await?;
         self.sql.delay_expire.query().run(connection).await
     }
@@ -63,12 +63,7 @@ impl Store {
         if self.newest_migration(connection).await? < DELAYS_MIGRATION {
             return Ok(Vec::new());
         }
-        self.sql
-            .delay_history
-            .query()
-            .bind(first)
-            .all(connection)
-            .await
+        self.sql.delay_history.bind(first).all(connection).await
     }
 
     /// How long the oldest parked message of a consumer has waited, without intended waits, those for an operator, and jobs
@@ -92,7 +87,6 @@ impl Store {
         let query = |has_rate: bool| {
             self.sql
                 .delay_parked
-                .query()
                 .bind(consumer)
                 .bind(name)
                 .bind(&lane_prefix)
@@ -118,7 +112,7 @@ impl Store {
         event_types: &[&str],
         up_to: i64,
     ) -> SqlResult<(Option<i64>, Option<i64>, Option<i64>)> {
-        let query = self.sql.delay_absent.query().bind(consumer);
+        let query = self.sql.delay_absent.bind(consumer);
         query.bind(event_types).bind(up_to).one(connection).await
     }
 }

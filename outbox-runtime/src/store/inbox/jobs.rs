@@ -44,7 +44,7 @@ impl Store {
     /// Whether this role can see the tables of migration 24.
     pub(crate) async fn has_cancellations(&self, connection: &mut dyn Session) -> SqlResult<bool> {
         let table = Value::Table(&self.names, "inbox_cancellation");
-        let query = self.sql.migration_columns.query().bind(table);
+        let query = self.sql.migration_columns.bind(table);
         query.has_rows(connection).await
     }
 
@@ -91,7 +91,7 @@ impl Store {
             ("may_repeat", flags(|row| row.may_repeat)),
             ("can_cancel", flags(|row| row.can_cancel)),
         ]);
-        let query = self.sql.handlers_store.query().bind(instance);
+        let query = self.sql.handlers_store.bind(instance);
         query.bind(rows).run(connection).await
     }
 
@@ -102,7 +102,7 @@ impl Store {
         job: JobKey<'_>,
         call: &str,
     ) -> SqlResult<Option<String>> {
-        let query = self.sql.handlers_differ.query().bind(job.consumer);
+        let query = self.sql.handlers_differ.bind(job.consumer);
         let query = query.bind(job.event_type).bind(call);
         query.optional(connection).await
     }
@@ -127,7 +127,7 @@ impl Store {
         job: JobKey<'_>,
         keep_for: Duration,
     ) -> SqlResult<Option<bool>> {
-        let query = self.sql.cancel_begin.query().bind(job.consumer);
+        let query = self.sql.cancel_begin.bind(job.consumer);
         query.bind(job.id).bind(keep_for).one(connection).await
     }
 
@@ -139,7 +139,7 @@ impl Store {
         call: &str,
     ) -> SqlResult<i64> {
         let key = job.id.to_string();
-        let query = self.sql.cancel_call.query().bind(job.consumer).bind(job.id);
+        let query = self.sql.cancel_call.bind(job.consumer).bind(job.id);
         let query = query.bind(&key).bind(job.event_type).bind(call);
         query.one(connection).await
     }
@@ -167,7 +167,7 @@ impl Store {
         if ids.is_empty() || !self.has_cancellations(connection).await? {
             return Ok(Vec::new());
         }
-        self.sql.cancel_read.query().bind(ids).all(connection).await
+        self.sql.cancel_read.bind(ids).all(connection).await
     }
 
     /// Removes the cancellations whose keys retention has removed.
@@ -184,7 +184,7 @@ impl Store {
         if ids.is_empty() || !self.has_cancellations(connection).await? {
             return Ok(Vec::new());
         }
-        let query = self.sql.job_lock_running.query().bind(ids);
+        let query = self.sql.job_lock_running.bind(ids);
         query.all(connection).await
     }
 }

@@ -37,7 +37,7 @@ impl Store {
         consumer: &str,
         (began, begins): (Time, Time),
     ) -> SqlResult<State> {
-        let query = self.sql.move_state.query().bind(consumer);
+        let query = self.sql.move_state.bind(consumer);
         query.bind(began).bind(begins).one(connection).await
     }
 
@@ -61,7 +61,7 @@ impl Store {
         connection: &mut dyn Session,
         consumer: &str,
     ) -> SqlResult<bool> {
-        let query = self.sql.move_missing.query().bind(consumer);
+        let query = self.sql.move_missing.bind(consumer);
         query.one(connection).await
     }
 }

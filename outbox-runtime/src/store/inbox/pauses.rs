@@ -42,7 +42,7 @@ impl Store {
     ) -> SqlResult<()> {
         let (operator, reason) = (note.operator, note.reason);
         let event_type = ConsumerMark::Pause { operator, reason }.to_string();
-        let query = self.sql.pause_add.query().bind(consumer).bind(&event_type);
+        let query = self.sql.pause_add.bind(consumer).bind(&event_type);
         query.run(connection).await
     }
 
@@ -56,7 +56,6 @@ impl Store {
         let query = self
             .sql
             .pause_end
-            .query()
             .bind(pause.id)
             .bind(&pause.consumer)
             .bind(pause.since)
@@ -74,7 +73,6 @@ impl Store {
         let query = self
             .sql
             .pause_instances
-            .query()
             .bind(consumer)
             .bind(FOLLOWS_PAUSES)
             .bind(pause);

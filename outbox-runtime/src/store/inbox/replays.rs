@@ -16,7 +16,7 @@ impl Store {
             ("kind", Value::texts(seen.iter().map(|one| &*one.0))),
             ("last_seen", Value::texts(seen.iter().map(|one| &*one.1))),
         ]);
-        let query = self.sql.incident_see_all.query().bind(seen);
+        let query = self.sql.incident_see_all.bind(seen);
         query.run(connection).await
     }
 
@@ -33,7 +33,6 @@ impl Store {
         let query = self
             .sql
             .replay_state
-            .query()
             .bind(consumer)
             .bind(event_type)
             .bind(&kind);
@@ -47,12 +46,7 @@ impl Store {
         cause: CauseId,
         lanes: i64,
     ) -> SqlResult<Vec<HeldReplay>> {
-        let query = self
-            .sql
-            .replay_held
-            .query()
-            .bind(cause.number())
-            .bind(lanes);
+        let query = self.sql.replay_held.bind(cause.number()).bind(lanes);
         query.all(connection).await
     }
 
@@ -63,12 +57,7 @@ impl Store {
         cause: CauseId,
         replay: &str,
     ) -> SqlResult<u64> {
-        let query = self
-            .sql
-            .replay_release
-            .query()
-            .bind(cause.number())
-            .bind(replay);
+        let query = self.sql.replay_release.bind(cause.number()).bind(replay);
         query.count_changes(connection).await
     }
 }

@@ -117,7 +117,6 @@ impl Store {
         let query = self
             .sql
             .inbox_done
-            .query()
             .bind(reservation.consumer)
             .bind(reservation.idempotency_key);
         query
@@ -135,7 +134,6 @@ impl Store {
         let query = self
             .sql
             .inbox_key_use
-            .query()
             .bind(reservation.consumer)
             .bind(reservation.idempotency_key)
             .bind(reservation.metadata.message_id.as_uuid());
@@ -149,7 +147,7 @@ impl Store {
         consumer: &str,
         keys: &[String],
     ) -> SqlResult<Vec<(String, Uuid, String)>> {
-        let query = self.sql.inbox_key_owner.query().bind(consumer).bind(keys);
+        let query = self.sql.inbox_key_owner.bind(consumer).bind(keys);
         query.all(connection).await
     }
 
@@ -164,15 +162,15 @@ impl Store {
         let sql = &self.sql;
         let query = match step {
             AttemptStep::Begin(age) => {
-                let query = sql.attempt_begin.query().bind(consumer);
+                let query = sql.attempt_begin.bind(consumer);
                 query.bind(message_id).bind(delay_millis(age))
             }
             AttemptStep::Count(runs) => {
-                let query = sql.attempt_count.query().bind(consumer);
+                let query = sql.attempt_count.bind(consumer);
                 query.bind(message_id).bind(i64::from(runs))
             }
             AttemptStep::AcquitOthers => sql.attempt_acquit.query(),
-            AttemptStep::End => sql.attempt_end.query().bind(consumer).bind(message_id),
+            AttemptStep::End => sql.attempt_end.bind(consumer).bind(message_id),
         };
         let row: Option<(i64, i64)> = query.optional(connection).await?;
         Ok(match (step, row) {
@@ -190,12 +188,7 @@ impl Store {
         consumer: &str,
         message_id: Uuid,
     ) -> SqlResult<(Option<OffsetDateTime>, bool)> {
-        let query = self
-            .sql
-            .inbox_traces
-            .query()
-            .bind(consumer)
-            .bind(message_id);
+        let query = self.sql.inbox_traces.bind(consumer).bind(message_id);
         query.one(connection).await
     }
 
@@ -208,7 +201,7 @@ impl Store {
         (consumer, event_type): (&str, &str),
         reserved: &[&str],
     ) -> SqlResult<Vec<Uuid>> {
-        let query = self.sql.inbox_overtaken.query().bind(group).bind(consumer);
+        let query = self.sql.inbox_overtaken.bind(group).bind(consumer);
         let query = query
             .bind(event_type)
             .bind(crate::store::MAX_COUNTED_EVENTS);
@@ -222,12 +215,7 @@ impl Store {
         consumer: &str,
         idempotency_key: &str,
     ) -> SqlResult<()> {
-        let query = self
-            .sql
-            .inbox_release
-            .query()
-            .bind(consumer)
-            .bind(idempotency_key);
+        let query = self.sql.inbox_release.bind(consumer).bind(idempotency_key);
         query.run(connection).await
     }
 }

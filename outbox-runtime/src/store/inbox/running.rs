@@ -66,10 +66,10 @@ impl Store {
         instance: Uuid,
         messages: &[(RunningMessage, Option<OffsetDateTime>)],
     ) -> SqlResult<()> {
-        let clear = self.sql.running_clear.query().bind(instance);
+        let clear = self.sql.running_clear.bind(instance);
         clear.run(connection).await?;
         for (one, occurred_at) in messages {
-            let add = self.sql.running_add.query().bind(instance);
+            let add = self.sql.running_add.bind(instance);
             add.bind(&one.consumer)
                 .bind(one.message_id.as_uuid())
                 .bind(&one.event_type)

@@ -110,7 +110,6 @@ impl Store {
         let query = self
             .sql
             .sequence_advance
-            .query()
             .bind(key.consumer)
             .bind(key.stream)
             .bind(message.number)
@@ -177,7 +176,7 @@ impl Store {
     ) -> SqlResult<(i64, i64, i64)> {
         let numbers = [i64::MIN, number, number.saturating_add(1), i64::MAX];
         let [first, own, next, last] = numbers.map(|n| key.lane(n));
-        let query = self.sql.sequence_parked.query().bind(key.consumer);
+        let query = self.sql.sequence_parked.bind(key.consumer);
         query
             .bind(&first)
             .bind(&own)
@@ -207,7 +206,6 @@ impl Store {
         let query = self
             .sql
             .sequence_list
-            .query()
             .bind(request.consumer)
             .bind(request.stream)
             .bind(request.only_waiting)

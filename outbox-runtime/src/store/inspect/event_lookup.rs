@@ -100,7 +100,7 @@ impl Store {
         is_scheduled: bool,
         ids: &[i64],
     ) -> SqlResult<Vec<FlowEvent>> {
-        let query = self.sql.event_rows.query().bind(is_scheduled).bind(ids);
+        let query = self.sql.event_rows.bind(is_scheduled).bind(ids);
         query.all(connection).await
     }
 
@@ -116,7 +116,7 @@ impl Store {
             false => "outbox_message",
         };
         let table = Value::Table(&self.names, table);
-        let query = self.sql.event_index.query().bind(table).bind(source.name());
+        let query = self.sql.event_index.bind(table).bind(source.name());
         query.optional(connection).await
     }
 }

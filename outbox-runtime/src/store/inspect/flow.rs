@@ -65,7 +65,7 @@ impl Store {
         connection: &mut dyn Session,
         correlation_id: &str,
     ) -> SqlResult<Vec<FlowEvent>> {
-        let query = self.sql.flow_correlated.query().bind(correlation_id);
+        let query = self.sql.flow_correlated.bind(correlation_id);
         query.all(connection).await
     }
 
@@ -81,7 +81,7 @@ impl Store {
     ) -> SqlResult<Vec<FlowEvent>> {
         let causes = Vec::from_iter(causes.iter().map(MessageId::to_string));
         let ids = Vec::from_iter(ids.iter().map(MessageId::as_uuid));
-        let query = self.sql.flow_branch.query().bind(correlation_id);
+        let query = self.sql.flow_branch.bind(correlation_id);
         let query = query.bind(aggregate_id).bind(&*causes).bind(&*ids);
         query.all(connection).await
     }
@@ -93,7 +93,7 @@ impl Store {
         since: OffsetDateTime,
         before: Option<OffsetDateTime>,
     ) -> SqlResult<(i64, i64)> {
-        let query = self.sql.flow_range.query().bind(since).bind(before);
+        let query = self.sql.flow_range.bind(since).bind(before);
         // A generic plan could read the whole table.
         query.uncached().one(connection).await
     }
@@ -107,7 +107,7 @@ impl Store {
         before: Option<OffsetDateTime>,
     ) -> SqlResult<Vec<FlowEvent>> {
         let (after, up_to) = positions;
-        let query = self.sql.flow_events.query().bind(after).bind(up_to);
+        let query = self.sql.flow_events.bind(after).bind(up_to);
         query.bind(since).bind(before).all(connection).await
     }
 
@@ -117,7 +117,7 @@ impl Store {
         connection: &mut dyn Session,
         ids: &[Uuid],
     ) -> SqlResult<Vec<Receipt>> {
-        let query = self.sql.flow_receipts.query().bind(ids);
+        let query = self.sql.flow_receipts.bind(ids);
         let mut all: Vec<Receipt> = query.all(connection).await?;
         let discarded = all.iter().filter(|one| one.is_discarded == Some(true));
         let discarded = Vec::from_iter(discarded.map(|one| one.message_id.as_uuid()));
@@ -134,7 +134,7 @@ impl Store {
         connection: &mut dyn Session,
         ids: &[String],
     ) -> SqlResult<Vec<String>> {
-        self.sql.flow_parked.query().bind(ids).all(connection).await
+        self.sql.flow_parked.bind(ids).all(connection).await
     }
 
     /// Returns the lanes without a failure in which these messages are parked. `flow_lanes.sql` has the columns.
@@ -143,7 +143,7 @@ impl Store {
         connection: &mut dyn Session,
         ids: &[Uuid],
     ) -> SqlResult<Vec<(Uuid, String, Uuid, String)>> {
-        self.sql.flow_lanes.query().bind(ids).all(connection).await
+        self.sql.flow_lanes.bind(ids).all(connection).await
     }
 
     /// Returns the schema version, the headers and the payload of an event.
@@ -152,7 +152,7 @@ impl Store {
         connection: &mut dyn Session,
         event: &FlowEvent,
     ) -> SqlResult<Option<(i64, Option<String>, String)>> {
-        let query = self.sql.event_content.query().bind(event.due_at.is_some());
+        let query = self.sql.event_content.bind(event.due_at.is_some());
         query.bind(event.position).optional(connection).await
     }
 
@@ -170,7 +170,7 @@ impl Store {
         connection: &mut dyn Session,
         ids: &[Uuid],
     ) -> SqlResult<Vec<CallRow>> {
-        let query = self.sql.flow_calls.query().bind(ids);
+        let query = self.sql.flow_calls.bind(ids);
         query.all(connection).await
     }
 }

@@ -82,7 +82,7 @@ impl Store {
         &self,
         connection: &mut dyn Session,
     ) -> SqlResult<Vec<(Option<String>, String, bool)>> {
-        let query = self.sql.other_outboxes.query().bind(self.names.schema());
+        let query = self.sql.other_outboxes.bind(self.names.schema());
         query.bind(self.names.prefix()).all(connection).await
     }
 
@@ -95,7 +95,6 @@ impl Store {
         let table = format!("{prefix}outbox_migration");
         self.sql
             .migration_schemas
-            .query()
             .bind(&*table)
             .all(connection)
             .await
@@ -139,9 +138,9 @@ impl Store {
         most: u32,
         longest: Duration,
     ) -> SqlResult<(Option<String>, i64, i64, Option<i64>)> {
-        let queue = self.sql.status_job_queue.query().bind(consumer).bind(most);
+        let queue = self.sql.status_job_queue.bind(consumer).bind(most);
         let (call, running, due): (Option<String>, _, _) = queue.one(connection).await?;
-        let time = self.sql.status_job_time.query().bind(&call);
+        let time = self.sql.status_job_time.bind(&call);
         let millis = time.bind(delay_millis(longest)).one(connection).await?;
         Ok((call, running, due, millis))
     }
@@ -155,7 +154,6 @@ impl Store {
         let query = self
             .sql
             .check_server
-            .query()
             .bind(objects)
             .bind(self.names.schema());
         query.all(connection).await
@@ -170,7 +168,6 @@ impl Store {
         let query = self
             .sql
             .check_objects
-            .query()
             .bind(objects)
             .bind(self.names.schema());
         query.all(connection).await

@@ -40,10 +40,10 @@ impl Store {
         &self,
         connection: &mut dyn Session,
     ) -> SqlResult<Vec<Sample>> {
-        let query = self.sql.waiting_samples.query().bind(MAX_SAMPLED);
+        let query = self.sql.waiting_samples.bind(MAX_SAMPLED);
         let mut samples = query.all(connection).await?;
         if self.has_recurring(connection).await? {
-            let query = self.sql.recurring_samples.query().bind(MAX_SAMPLED);
+            let query = self.sql.recurring_samples.bind(MAX_SAMPLED);
             samples.extend(query.all::<Sample>(connection).await?);
         }
         Ok(samples)
@@ -54,10 +54,10 @@ impl Store {
         &self,
         connection: &mut dyn Session,
     ) -> SqlResult<Vec<HeaderRows>> {
-        let query = self.sql.tenant_rows.query().bind(MAX_HEADERS);
+        let query = self.sql.tenant_rows.bind(MAX_HEADERS);
         let mut rows = query.all(connection).await?;
         if self.has_recurring(connection).await? {
-            let query = self.sql.tenant_schedules.query().bind(MAX_HEADERS);
+            let query = self.sql.tenant_schedules.bind(MAX_HEADERS);
             rows.extend(query.all::<HeaderRows>(connection).await?);
         }
         Ok(rows)
@@ -71,7 +71,6 @@ impl Store {
     ) -> SqlResult<Vec<String>> {
         self.sql
             .tenant_plain_keys
-            .query()
             .bind(Value::from(consumers))
             .all(connection)
             .await

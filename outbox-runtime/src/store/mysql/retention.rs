@@ -12,7 +12,6 @@ impl RetentionStore for MySql {
         let last_id = store.last_removable(connection, request.table).await?;
         let removal = store.removal(request);
         let query = removal
-            .query()
             .bind(request.age)
             .bind(request.after)
             .bind(request.floor);

@@ -80,7 +80,6 @@ impl Store {
         let query = self
             .sql
             .parked_candidates
-            .query()
             .bind(lookup.name)
             .bind(after)
             .bind(limit)
@@ -117,7 +116,7 @@ impl Store {
         (cause, consumer, waits_for): &(i64, String, String),
         ceiling: u32,
     ) -> SqlResult<Option<CauseColumns>> {
-        let query = self.sql.parked_next_cause.query().bind(*cause);
+        let query = self.sql.parked_next_cause.bind(*cause);
         let query = query.bind(consumer).bind(waits_for).bind(ceiling);
         query.optional(connection).await
     }
@@ -128,7 +127,7 @@ impl Store {
         connection: &mut dyn Session,
         (cause, consumer, waits_for): &(i64, String, String),
     ) -> SqlResult<(Option<OffsetDateTime>, Option<OffsetDateTime>)> {
-        let query = self.sql.parked_cause_times.query().bind(*cause);
+        let query = self.sql.parked_cause_times.bind(*cause);
         query.bind(consumer).bind(waits_for).one(connection).await
     }
 
@@ -140,13 +139,7 @@ impl Store {
         operator: Option<&str>,
         limit: u32,
     ) -> SqlResult<Vec<RunColumns>> {
-        let query = self
-            .sql
-            .audit_runs
-            .query()
-            .bind(since)
-            .bind(operator)
-            .bind(limit);
+        let query = self.sql.audit_runs.bind(since).bind(operator).bind(limit);
         query.all(connection).await
     }
 
@@ -157,7 +150,7 @@ impl Store {
         run: Uuid,
         ceiling: u32,
     ) -> SqlResult<Vec<(String, String, i64)>> {
-        let query = self.sql.audit_subjects.query().bind(run).bind(ceiling);
+        let query = self.sql.audit_subjects.bind(run).bind(ceiling);
         let rows: Vec<(_, LossyText, _)> = query.all(connection).await?;
         Ok(rows.into_iter().map(|it| (it.0, it.1.0, it.2)).collect())
     }
@@ -168,7 +161,7 @@ impl Store {
         connection: &mut dyn Session,
         run: Uuid,
     ) -> SqlResult<Vec<(i64, String, String)>> {
-        self.sql.audit_calls.query().bind(run).all(connection).await
+        self.sql.audit_calls.bind(run).all(connection).await
     }
 
     /// Returns the kind and the text of the names in recent rows.
@@ -235,7 +228,7 @@ impl Store {
         connection: &mut dyn Session,
         log_id: i64,
     ) -> SqlResult<Option<i64>> {
-        let query = self.sql.parked_of_event.query().bind(log_id);
+        let query = self.sql.parked_of_event.bind(log_id);
         query.optional(connection).await
     }
 
@@ -245,7 +238,7 @@ impl Store {
         connection: &mut dyn Session,
         id: ParkedId,
     ) -> SqlResult<Option<ParkedContent>> {
-        let query = self.sql.parked_content.query().bind(id.number());
+        let query = self.sql.parked_content.bind(id.number());
         query.optional(connection).await
     }
 
@@ -255,7 +248,7 @@ impl Store {
         connection: &mut dyn Session,
         id: ParkedId,
     ) -> SqlResult<Vec<FailedAttempt>> {
-        let query = self.sql.parked_attempts.query().bind(id.number());
+        let query = self.sql.parked_attempts.bind(id.number());
         query.all(connection).await
     }
 
@@ -269,7 +262,6 @@ impl Store {
         let query = self
             .sql
             .parked_notes
-            .query()
             .bind(message.message_id.as_uuid())
             .bind(message.consumer.as_deref().unwrap_or(RELAY))
             .bind(most);
@@ -282,7 +274,6 @@ impl ParkedRequest<'_> {
     fn query<'a>(&'a self, statement: &'a Statement) -> Query<'a> {
         let criteria = self.criteria;
         statement
-            .query()
             .bind(self.ids)
             .bind(criteria.as_of)
             .bind(self.limit)

@@ -29,12 +29,12 @@ impl Store {
         failure: &FailureRow,
     ) -> SqlResult<()> {
         if self.has_failures(connection).await? {
-            let add = self.sql.failure_add.query().bind(consumer).bind(message_id);
+            let add = self.sql.failure_add.bind(consumer).bind(message_id);
             let add = add.bind(&failure.event_type).bind(failure.is_final);
             add.bind(failure.may_repeat).run(connection).await?;
         }
         if failure.is_final {
-            let finish = self.sql.parked_finish.query().bind(consumer);
+            let finish = self.sql.parked_finish.bind(consumer);
             finish.bind(message_id).run(connection).await?;
         }
         Ok(())
@@ -49,7 +49,7 @@ impl Store {
         if ids.is_empty() || !self.has_failures(connection).await? {
             return Ok(BTreeMap::new());
         }
-        let rows = self.sql.failure_read.query().bind(ids).all(connection);
+        let rows = self.sql.failure_read.bind(ids).all(connection);
         Ok(BTreeMap::from_iter(rows.await?))
     }
 
@@ -62,7 +62,7 @@ impl Store {
         if ids.is_empty() || !self.has_failures(connection).await? {
             return Ok(Vec::new());
         }
-        let query = self.sql.failure_final.query().bind(ids);
+        let query = self.sql.failure_final.bind(ids);
         query.all(connection).await
     }
 
@@ -75,7 +75,7 @@ impl Store {
         if !self.has_failures(connection).await? {
             return Ok(Vec::new());
         }
-        let query = self.sql.failure_recent.query().bind(most);
+        let query = self.sql.failure_recent.bind(most);
         query.all(connection).await
     }
 

@@ -138,7 +138,7 @@ impl Store {
         connection: &mut dyn Session,
         shards: ShardSet,
     ) -> SqlResult<Vec<(Shard, String)>> {
-        let query = self.sql.parked_lanes.query().bind(shards.bits());
+        let query = self.sql.parked_lanes.bind(shards.bits());
         query.all(connection).await
     }
 
@@ -170,7 +170,7 @@ impl Store {
                 Value::integers(failures().map(|one| Some(one?.cause_id()))),
             ),
         ]);
-        let query = self.sql.park_events.query().bind(events);
+        let query = self.sql.park_events.bind(events);
         query.run(connection).await
     }
 
@@ -180,7 +180,7 @@ impl Store {
         connection: &mut dyn Session,
         ids: &[i64],
     ) -> SqlResult<()> {
-        let query = self.sql.parked_published.query().bind(ids);
+        let query = self.sql.parked_published.bind(ids);
         query.run(connection).await
     }
 
@@ -190,12 +190,7 @@ impl Store {
         connection: &mut dyn Session,
         failing: u32,
     ) -> SqlResult<Vec<ParkedSummary>> {
-        let query = self
-            .sql
-            .parked_summary
-            .query()
-            .bind(failing)
-            .bind(MAX_COUNTED);
+        let query = self.sql.parked_summary.bind(failing).bind(MAX_COUNTED);
         query.all(connection).await
     }
 
@@ -205,7 +200,7 @@ impl Store {
         &self,
         connection: &mut dyn Session,
     ) -> SqlResult<Option<std::time::Duration>> {
-        let query = self.sql.parked_oldest_dead.query().bind(MAX_COUNTED);
+        let query = self.sql.parked_oldest_dead.bind(MAX_COUNTED);
         let millis: Option<i64> = query.one(connection).await?;
         Ok(millis.map(super::from_millis))
     }
@@ -224,7 +219,7 @@ impl<DB: ParkingStore> TypedStore<DB> {
         if locked.is_empty() {
             return Ok(());
         }
-        let query = self.sql.parked_wait.query().bind(consumer).bind(lane);
+        let query = self.sql.parked_wait.bind(consumer).bind(lane);
         query.run(connection).await
     }
 
@@ -241,15 +236,9 @@ impl<DB: ParkingStore> TypedStore<DB> {
         let remove = self
             .sql
             .parked_remove_lanes
-            .query()
             .bind(lane_rows(consumer, &locked));
         remove.run(connection).await?;
-        let gone = self
-            .sql
-            .parked_gone_lanes
-            .query()
-            .bind(consumer)
-            .bind(lanes);
+        let gone = self.sql.parked_gone_lanes.bind(consumer).bind(lanes);
         gone.all(connection).await
     }
 }

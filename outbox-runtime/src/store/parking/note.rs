@@ -25,7 +25,6 @@ impl Store {
         let query = self
             .sql
             .note_add
-            .query()
             .bind(note.run)
             .bind(action)
             .bind(consumer)

@@ -36,7 +36,6 @@ impl RetentionStore for Sqlite {
         let up_to = up_to.unwrap_or(request.after);
         let removal = store.removal(request);
         let delete = removal
-            .query()
             .bind(before)
             .bind(request.after)
             .bind(up_to)

@@ -91,12 +91,7 @@ impl Store {
         connection: &mut dyn Session,
         ids: &[i64],
     ) -> SqlResult<Vec<(i64, i64, String, bool)>> {
-        self.sql
-            .parked_calls
-            .query()
-            .bind(ids)
-            .all(connection)
-            .await
+        self.sql.parked_calls.bind(ids).all(connection).await
     }
 
     /// The rows of `call_messages.sql`.
@@ -105,12 +100,7 @@ impl Store {
         connection: &mut dyn Session,
         ids: &[i64],
     ) -> SqlResult<Vec<(i64, bool, Option<String>, bool)>> {
-        self.sql
-            .call_messages
-            .query()
-            .bind(ids)
-            .all(connection)
-            .await
+        self.sql.call_messages.bind(ids).all(connection).await
     }
 
     /// Adds a call, unless one of this name exists for the message or its idempotency key. Returns its id.
@@ -125,7 +115,6 @@ impl Store {
         let add = self
             .sql
             .call_add
-            .query()
             .bind(name)
             .bind(reservation.consumer)
             .bind(reservation.idempotency_key)
@@ -138,7 +127,6 @@ impl Store {
         let find = self
             .sql
             .call_find
-            .query()
             .bind(name)
             .bind(reservation.idempotency_key)
             .bind(message_id)
@@ -152,7 +140,7 @@ impl Store {
         connection: &mut dyn Session,
         id: i64,
     ) -> SqlResult<CallRow> {
-        let query = self.sql.call_lock.query().bind(id);
+        let query = self.sql.call_lock.bind(id);
         query.one(connection).await
     }
 
@@ -166,7 +154,6 @@ impl Store {
         let query = self
             .sql
             .call_update
-            .query()
             .bind(call.id)
             .bind(call.state.as_str())
             .bind(call.key)
@@ -185,14 +172,14 @@ impl Store {
         call: &CallRow,
         lease: Duration,
     ) -> SqlResult<Option<bool>> {
-        let query = self.sql.call_renew.query().bind(call.id);
+        let query = self.sql.call_renew.bind(call.id);
         let query = query.bind(call.attempts).bind(call.key);
         query.bind(delay_millis(lease)).optional(connection).await
     }
 
     /// Deletes a locked call, unless a parked message needs it.
     pub(crate) async fn end_call(&self, connection: &mut dyn Session, id: i64) -> SqlResult<()> {
-        self.sql.call_end.query().bind(id).run(connection).await
+        self.sql.call_end.bind(id).run(connection).await
     }
 
     /// The id of a consumer's message among the parked ones.
@@ -202,7 +189,7 @@ impl Store {
         consumer: &str,
         message_id: Uuid,
     ) -> SqlResult<Option<i64>> {
-        let query = self.sql.call_parked.query().bind(consumer);
+        let query = self.sql.call_parked.bind(consumer);
         query.bind(message_id).optional(connection).await
     }
 
@@ -217,7 +204,6 @@ impl Store {
         let query = self
             .sql
             .call_wait
-            .query()
             .bind(taken.id)
             .bind(taken.attempts)
             .bind(call.id)
@@ -232,7 +218,7 @@ impl Store {
         call: i64,
         resets_attempts: bool,
     ) -> SqlResult<u64> {
-        let query = self.sql.call_wake.query().bind(call).bind(resets_attempts);
+        let query = self.sql.call_wake.bind(call).bind(resets_attempts);
         query.count_changes(connection).await
     }
 
@@ -243,7 +229,7 @@ impl Store {
         after: i64,
         most: i64,
     ) -> SqlResult<Vec<CallRow>> {
-        let query = self.sql.call_list.query().bind(after).bind(most);
+        let query = self.sql.call_list.bind(after).bind(most);
         query.all(connection).await
     }
 
@@ -253,7 +239,7 @@ impl Store {
         connection: &mut dyn Session,
         call: i64,
     ) -> SqlResult<Vec<String>> {
-        let query = self.sql.call_answers.query().bind(call);
+        let query = self.sql.call_answers.bind(call);
         query.all(connection).await
     }
 
@@ -268,7 +254,6 @@ impl Store {
         let query = self
             .sql
             .call_note
-            .query()
             .bind(call)
             .bind(note.run)
             .bind(action)

@@ -14,6 +14,7 @@
 //! | handle events | [`macro@idempotent_handler`], [`Envelope`] and [`State`] |
 //! | skip late events, or wait for missing ones | `sequence` of [`macro@idempotent_handler`], and `sequences` for operators, with the feature of that name |
 //! | call a payment provider or another system | [`macro@external_call`], and [`external_calls`] for operators |
+//! | show the state of a job, or cancel it | [`jobs`] |
 //! | coordinate several steps, with timeouts and compensations | [`macro@saga`], and [`mod@saga`] for operators |
 //! | raise an event each night, or by another cron expression | `recurring`, with the feature of that name, and [`schedules`] for operators |
 //! | serve several tenants | [`Tenants`] |
@@ -77,6 +78,7 @@ pub mod handler;
 mod handler;
 pub mod health;
 pub mod inbox;
+pub mod jobs;
 mod lock;
 mod log_reader;
 mod operator;
@@ -108,8 +110,6 @@ pub use domain::{
 };
 pub use error::{options_error::OptionsError, problem::Problem};
 pub use handler::{Answer, Call, CallError, Classify, FailureKind, HandlerError, Lookup, State};
-#[doc(inline)]
-pub use inbox::jobs;
 #[cfg(feature = "sequences")]
 pub use operator::sequences;
 pub use operator::{

@@ -16,7 +16,10 @@
 
 use std::time::Duration;
 
+use uuid::Uuid;
+
 use super::{CallRegistration, HandlerRegistration, OnUnknown};
+use crate::domain::{Message, MessageId, Metadata};
 
 /// A handler is expected to end within this time, unless it has set a longer timeout.
 pub(crate) const USUAL_DURATION: Duration = Duration::from_secs(30);
@@ -37,6 +40,22 @@ impl HandlerRegistration {
     /// Whether the handler's external call is a job.
     pub(crate) fn follows_job(&self) -> bool {
         self.after.is_some_and(CallRegistration::is_job)
+    }
+
+    /// Whether `jobs/cancel.rs` can skip one of its messages: its key is just the message id, and it has no stream.
+    pub(crate) fn can_cancel(&self) -> bool {
+        #[cfg(feature = "sequences")]
+        if self.sequence().is_some() {
+            return false;
+        }
+        // A registration has the text of its key only if that lacks the message id.
+        let id = MessageId::from_uuid(Uuid::max());
+        let probe = Message {
+            metadata: Metadata::bare(id),
+            payload: String::new(),
+        };
+        let key = || (self.key)(&probe).ok();
+        self.template.is_none() && self.saga_key().is_none() && key() == Some(id.to_string())
     }
 
     /// The timeout that the attribute sets; zero if it has the default or no timeout. Within this time, the handler is not

@@ -10,7 +10,6 @@
 //!
 //! | folder | job |
 //! |---|---|
-//! | `jobs/` | shows the state of a job, and cancels it; it needs no engine |
 //! | `waiting/` | lets a request wait for a consumer; it needs no engine |
 //! | `delays.rs` | stores how long messages wait, for operators |
 //! | `sagas/` | parks a message for each timeout of a saga that is due |
@@ -53,8 +52,6 @@ mod failure;
 mod fixtures;
 mod handlers;
 mod incidents;
-#[doc(hidden)]
-pub mod jobs;
 mod keys;
 mod limits;
 mod load;
@@ -81,7 +78,7 @@ pub use crate::store::WaitOutcome;
 pub use consumer::Consumer;
 pub use counters::ConsumerCounts;
 pub use error::ConsumerError;
-pub(crate) use handlers::{Handlers, Selection};
+pub(crate) use handlers::{Handlers, Selection, resolve_names};
 pub use options::{ConsumerOptions, OnUnhandled};
 pub(crate) use part::ConsumerPart;
 #[cfg(feature = "sequences")]
@@ -90,6 +87,7 @@ pub(crate) use source::Source;
 pub(crate) use subscription::{Announcement, SUBSCRIPTION, read_consumer_list, register_program};
 pub(crate) use typed::TypedOutbox;
 pub use waiting::TrackedEvents;
+pub(crate) use waiting::{awaited, linked_handlers};
 
 #[doc(hidden)]
 #[allow(deprecated)]

@@ -63,6 +63,7 @@ const LAYERS: &[(&str, &str)] = &[
         "domain error telemetry clock lock cooperative policy fault store broker health service task unit_of_work coordination \
          handler saga",
     ),
+    ("jobs", "store unit_of_work handler inbox"),
     (
         "operator",
         "domain error store broker health service unit_of_work handler coordination retention saga relay",

@@ -9,7 +9,8 @@ use std::time::Duration;
 
 use tokio::sync::{Notify, mpsc};
 use tokio::time::{Instant, sleep_until, timeout};
-use tracing::warn;
+use tracing::{Level, warn};
+use uuid::Uuid;
 
 use super::lag::SubscriptionLag;
 use super::partitions::{OwnedPartition, Partitions, RENEWING};
@@ -18,8 +19,8 @@ use super::registration::Registration;
 use crate::coordination::lease::{Lease, fair_portion};
 use crate::error::error_text;
 use crate::inbox::context::Context;
-use crate::inbox::jobs::store_handlers;
-use crate::store::{Error, Role, Signal};
+use crate::service::store_write;
+use crate::store::{Error, HandlerRow, Role, Signal};
 
 /// The health key of the lease.
 const LEASE: &str = "the consumer's lease";
@@ -224,5 +225,26 @@ impl<'a> InstanceLease<'a> {
         }
         self.partitions.start_reading(owned, portion, begin).await;
         Ok(())
+    }
+}
+
+/// Stores which jobs this instance allows to cancel or to stop. Without that, those actions are refused beside it.
+async fn store_handlers(context: &Context, instance: Uuid) -> Result<(), Error> {
+    const STORING: &str = "storing which jobs can be cancelled";
+    let rows = Vec::from_iter(context.handlers.registrations().map(|one| HandlerRow {
+        consumer: one.consumer,
+        event_type: one.event_type,
+        call: one.after.map(|call| call.name),
+        may_repeat: one.follows_job(),
+        can_cancel: one.can_cancel(),
+    }));
+    match store_write!(context.service, STORING, store_handlers(instance, &rows)) {
+        // Consumers must also run without a privilege on this table.
+        Err(error) if error.lacks_privilege() => {
+            let text = error_text::of_error(&error);
+            context.health.log(Level::WARN, STORING, text);
+            Ok(())
+        }
+        stored => stored,
     }
 }

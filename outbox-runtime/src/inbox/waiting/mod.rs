@@ -9,7 +9,7 @@ mod tracked;
 use std::time::Duration;
 
 pub use self::tracked::TrackedEvents;
-pub(super) use self::tracked::awaited;
+pub(crate) use self::tracked::awaited;
 use super::handlers::Handler;
 use crate::handler::HandlerRegistration;
 use crate::store::{Backend, Error, WaitOutcome};
@@ -79,7 +79,7 @@ impl<DB: Backend> Outbox<DB> {
 }
 
 /// The handlers of a consumer in this program, which compute its keys. There is at least one.
-pub(super) fn linked_handlers<DB: Backend>(
+pub(crate) fn linked_handlers<DB: Backend>(
     outbox: &Outbox<DB>,
     consumer: &str,
 ) -> Result<Vec<Handler>, Error> {

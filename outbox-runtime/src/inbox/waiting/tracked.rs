@@ -59,7 +59,7 @@ impl Events {
 }
 
 /// Returns `None` if no handler has the event type. A version that none accepts waits for another release.
-pub(in crate::inbox) fn awaited(handlers: &[Handler], message: &Message) -> Option<AwaitedMessage> {
+pub(crate) fn awaited(handlers: &[Handler], message: &Message) -> Option<AwaitedMessage> {
     let metadata = &message.metadata;
     let of_type = |one: &&Handler| one.registration.event_type == metadata.event_type;
     let mut handlers = handlers.iter().filter(of_type).peekable();

@@ -1,4 +1,4 @@
-//! The statements for the states and cancellations of jobs. `inbox/jobs/` explains them.
+//! The statements for the states and cancellations of jobs. `jobs/` explains them.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -3,7 +3,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use crate::inbox::waiting::{awaited, linked_handlers};
+use crate::inbox::{awaited, linked_handlers};
 use crate::store::{AwaitedMessage, Backend, Error};
 use crate::unit_of_work::{EventStatementBuilder, Outbox, Stage, UnitOfWork};
 

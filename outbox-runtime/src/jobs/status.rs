@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::JobHandle;
 use crate::handler::HandlerRegistration;
-use crate::inbox::handlers::resolve_names;
+use crate::inbox::resolve_names;
 use crate::store::{Backend, CANCELLATIONS_MIGRATION, Error, JobRow, Session, Store};
 use crate::unit_of_work::Outbox;
 

@@ -12,19 +12,11 @@
 use std::time::Duration;
 
 use serde::Serialize;
-use tracing::Level;
-use uuid::Uuid;
 
 use super::status::{StoredJob, read_jobs};
 use super::{JobHandle, JobState};
-use crate::domain::{Message, MessageId, Metadata};
-use crate::error::error_text;
 use crate::handler::{CallRegistration, HandlerRegistration};
-use crate::inbox::context::Context;
-use crate::service::store_write;
-use crate::store::{
-    Backend, CallState, Cause, Error, HandlerRow, JobKey, Session, SqlResult, Store, classify,
-};
+use crate::store::{Backend, CallState, Cause, Error, JobKey, Session, SqlResult, Store, classify};
 use crate::unit_of_work::UnitOfWork;
 
 const CANCELLING: &str = "cancelling a job";
@@ -166,7 +158,7 @@ fn check_handlers(job: &JobHandle) -> Result<Option<&'static CallRegistration>, 
     let name = |one: &&HandlerRegistration| one.after.map(|call| call.name);
     let reason = match own.first() {
         None => "this program has no handler for it; link the crate of its handler",
-        Some(_) if !own.iter().all(|one| can_cancel(one)) => {
+        Some(_) if !own.iter().all(|one| one.can_cancel()) => {
             "that could also stop later jobs; give its handler the key \"{message_id}\", and no `sequence`"
         }
         Some(first) if own.iter().any(|one| name(one) != name(first)) => {
@@ -185,44 +177,4 @@ fn check_handlers(job: &JobHandle) -> Result<Option<&'static CallRegistration>, 
 fn refused(job: &JobHandle, reason: &str) -> Error {
     let (consumer, id) = (&job.consumer, job.message.id);
     Error::CancelRefused(format!("{id} of the consumer {consumer:?}: {reason}"))
-}
-
-/// Whether a handler's key is just the message id, and skipping a message leaves no gap in a stream.
-fn can_cancel(handler: &HandlerRegistration) -> bool {
-    #[cfg(feature = "sequences")]
-    if handler.sequence().is_some() {
-        return false;
-    }
-    // A registration has the text of its key only if that lacks the message id.
-    let id = MessageId::from_uuid(Uuid::max());
-    let probe = Message {
-        metadata: Metadata::bare(id),
-        payload: String::new(),
-    };
-    let key = || (handler.key)(&probe).ok();
-    handler.template.is_none() && handler.saga_key().is_none() && key() == Some(id.to_string())
-}
-
-/// Stores which jobs this instance allows to cancel or to stop. Without that, those actions are refused beside it.
-pub(in crate::inbox) async fn store_handlers(
-    context: &Context,
-    instance: Uuid,
-) -> Result<(), Error> {
-    const STORING: &str = "storing which jobs can be cancelled";
-    let rows = Vec::from_iter(context.handlers.registrations().map(|one| HandlerRow {
-        consumer: one.consumer,
-        event_type: one.event_type,
-        call: one.after.map(|call| call.name),
-        may_repeat: one.follows_job(),
-        can_cancel: can_cancel(one),
-    }));
-    match store_write!(context.service, STORING, store_handlers(instance, &rows)) {
-        // Consumers must also run without a privilege on this table.
-        Err(error) if error.lacks_privilege() => {
-            let text = error_text::of_error(&error);
-            context.health.log(Level::WARN, STORING, text);
-            Ok(())
-        }
-        stored => stored,
-    }
 }

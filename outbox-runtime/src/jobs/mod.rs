@@ -34,6 +34,5 @@ mod handle;
 mod status;
 
 pub use self::cancel::CancelOutcome;
-pub(super) use self::cancel::store_handlers;
 pub use self::handle::JobHandle;
 pub use self::status::{JobState, JobStatus};

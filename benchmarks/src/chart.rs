@@ -12,7 +12,7 @@ const ROW_HEIGHT: u32 = 32;
 
 pub(crate) fn svg(answers: &[Answer]) -> String {
     let (mut body, mut y) = (String::new(), 16);
-    for answer in answers {
+    for answer in answers.iter().filter(|answer| !answer.bars.is_empty()) {
         y += ROW_HEIGHT;
         let _ = writeln!(
             body,
@@ -20,7 +20,7 @@ pub(crate) fn svg(answers: &[Answer]) -> String {
             escape(answer.question)
         );
         y += 8;
-        for row in &answer.rows {
+        for row in &answer.bars {
             body.push_str(&bar(row, y));
             y += ROW_HEIGHT;
         }
@@ -38,7 +38,7 @@ pub(crate) fn svg(answers: &[Answer]) -> String {
 
 fn bar(row: &Comparison, y: u32) -> String {
     let speed = match row.goal {
-        Goal::AtMost(_) => 1.0 / row.ratio,
+        Goal::AtMost(_) | Goal::OursAtMost(_) | Goal::Less => 1.0 / row.ratio,
         _ => row.ratio,
     };
     let end = AXIS + speed.log2().clamp(-2.0, 4.5) * DOUBLING;

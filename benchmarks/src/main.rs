@@ -3,6 +3,9 @@
 //!
 //! [`measure`] runs the sides of a comparison in turn, and `sections/` contains the comparisons.
 
+// Some helpers serve only the sections that this feature adds.
+#![cfg_attr(not(feature = "all-sections"), allow(dead_code, unused_imports))]
+
 mod chart;
 mod crates;
 mod domain;
@@ -20,7 +23,7 @@ use std::time::Instant;
 use anyhow::{Result, ensure};
 use clap::Parser as _;
 
-use crate::measure::{Bench, Scale, print, print_without};
+use crate::measure::{Bench, Scale, print, print_without_goals};
 
 /// Measures outbox-runtime against hand-written code and other crates.
 #[derive(Debug, clap::Parser)]
@@ -30,7 +33,7 @@ struct Cli {
     #[arg(long, value_name = "SECTION")]
     only: Vec<String>,
 
-    /// Run only the rows of the book. With `--page`, also write its chart, its goals and this README
+    /// Run only the rows of the book. With `--page`, also write its chart and this README
     #[arg(long, value_name = "README", conflicts_with = "only")]
     overview: Option<PathBuf>,
 
@@ -61,11 +64,18 @@ struct Cli {
     /// Measure the memory of a relay on this database, in its own process
     #[arg(long, hide = true)]
     memory: Option<String>,
+
+    /// Be this process of the section `delay`, on the database of `--postgres`
+    #[arg(long, hide = true)]
+    role: Option<sections::delay::Role>,
 }
 
 #[tokio::main]
 async fn main() -> Result<()> {
     let cli = Cli::parse();
+    if let Some(role) = cli.role {
+        return sections::delay::play(role, &cli.postgres).await;
+    }
     let scale = match (cli.tiny, cli.quick) {
         (true, _) => Scale::Tiny,
         (_, true) => Scale::Quick,
@@ -118,37 +128,21 @@ async fn main() -> Result<()> {
                 .collect(),
             overview::tables(&answers),
         ),
-        false => (all.clone(), print(&all).to_string()),
+        false => (all.clone(), print_without_goals(&all).to_string()),
     };
     let with_goals = || rows.iter().filter(|row| row.has_goal());
     let met = with_goals().filter(|row| row.is_met()).count();
-    let goals = format!("{met} of {} goals are met.", with_goals().count());
-    println!("\n{goals}");
+    println!("\n{met} of {} goals are met.", with_goals().count());
     if let Some(file) = cli.compare {
         page::compare(&file, &rows)?;
     }
-    let origin = page::origin(&bench)?;
-    match (cli.page, cli.overview) {
-        (Some(file), Some(readme)) => {
-            page::write(&file, page::RESULTS, &format!("{origin}\n\n{tables}"))?;
-            std::fs::write(
-                file.with_file_name("images/performance.svg"),
-                chart::svg(&answers),
-            )?;
-            page::write(&readme, page::RESULTS, &overview::headlines(&all))?;
-            let table = print_without(&rows, &["ratio", "spread", "ours"]);
-            page::write(
-                &readme.with_file_name("benchmarks/RESULTS.md"),
-                page::GOALS,
-                &format!("{goals}\n\n{table}"),
-            )?;
+    if let Some(file) = cli.page {
+        page::write(&file, &format!("{}\n\n{tables}", page::origin(&bench)?))?;
+        if let Some(readme) = cli.overview {
+            let chart = file.with_file_name("images/performance.svg");
+            std::fs::write(chart, chart::svg(&answers))?;
+            page::write(&readme, &overview::headlines(&all))?;
         }
-        (Some(file), None) => page::write(
-            &file,
-            page::RESULTS,
-            &format!("{origin} {goals}\n\n{tables}"),
-        )?,
-        (None, _) => {}
     }
     Ok(())
 }

@@ -208,8 +208,12 @@ impl Measured {
 pub(crate) enum Goal {
     AtLeast(f64),
     AtMost(f64),
+    /// A limit for our own figure instead of the ratio.
+    OursAtMost(f64),
     /// No goal, and more is better.
     More,
+    /// No goal, and less is better.
+    Less,
     /// No goal, because a profile has shown that the processors allow only about this ratio.
     Limit(f64),
 }
@@ -218,9 +222,10 @@ impl fmt::Display for Goal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::AtLeast(ratio) => write!(f, "≥ {ratio}"),
-            Self::More => Ok(()),
+            Self::More | Self::Less => Ok(()),
             Self::Limit(ratio) => write!(f, "limit: {ratio}"),
             Self::AtMost(ratio) => write!(f, "≤ {ratio}"),
+            Self::OursAtMost(figure) => write!(f, "ours ≤ {figure}"),
         }
     }
 }
@@ -278,7 +283,7 @@ impl Comparison {
     pub(crate) fn fall(&self, before: f64, (low, high): (f64, f64)) -> Option<String> {
         let loss = match self.goal {
             Goal::AtLeast(_) | Goal::More | Goal::Limit(_) => before - self.ratio,
-            Goal::AtMost(_) => self.ratio - before,
+            Goal::AtMost(_) | Goal::OursAtMost(_) | Goal::Less => self.ratio - before,
         };
         // The table has two decimals.
         let noise = (high - low).max(self.spread.1 - self.spread.0).max(0.01);
@@ -289,14 +294,18 @@ impl Comparison {
     }
 
     pub(crate) const fn has_goal(&self) -> bool {
-        matches!(self.goal, Goal::AtLeast(_) | Goal::AtMost(_))
+        matches!(
+            self.goal,
+            Goal::AtLeast(_) | Goal::AtMost(_) | Goal::OursAtMost(_)
+        )
     }
 
     pub(crate) fn is_met(&self) -> bool {
         match self.goal {
             Goal::AtLeast(ratio) => self.ratio >= ratio,
-            Goal::More | Goal::Limit(_) => true,
+            Goal::More | Goal::Less | Goal::Limit(_) => true,
             Goal::AtMost(ratio) => self.ratio <= ratio,
+            Goal::OursAtMost(figure) => self.ours <= figure,
         }
     }
 }
@@ -317,8 +326,13 @@ pub(crate) fn print(comparisons: &[Comparison]) -> Table {
     print_without(comparisons, &[])
 }
 
+/// The same for a page, which shows only what was measured.
+pub(crate) fn print_without_goals(comparisons: &[Comparison]) -> Table {
+    print_without(comparisons, &["goal", ""])
+}
+
 /// The same without the columns that have these headers.
-pub(crate) fn print_without(comparisons: &[Comparison], hidden: &[&str]) -> Table {
+fn print_without(comparisons: &[Comparison], hidden: &[&str]) -> Table {
     const HEADERS: [&str; 7] = [
         "what",
         "compared with",
@@ -397,5 +411,9 @@ mod tests {
         assert!(comparison.is_met());
         assert!(!new(Goal::AtMost(1.9), 10.0).unwrap().is_met());
         assert!(new(Goal::AtMost(1.9), 0.0).is_err());
+        assert!(new(Goal::OursAtMost(20.0), 0.5).unwrap().is_met());
+        assert!(!new(Goal::OursAtMost(19.0), 10.0).unwrap().is_met());
+        let page = print_without_goals(&[comparison]).to_string();
+        assert!(page.contains("2.00") && !page.contains('≥') && !page.contains("met"));
     }
 }

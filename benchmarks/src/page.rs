@@ -8,8 +8,7 @@ use anyhow::{Context as _, Result, ensure};
 
 use crate::measure::{Bench, Comparison, Scale};
 
-pub(crate) const GOALS: &str = "<!-- goals, written by cargo xtask bench -->\n";
-pub(crate) const RESULTS: &str = "<!-- written by cargo xtask bench -->\n";
+const RESULTS: &str = "<!-- written by cargo xtask bench -->\n";
 const END: &str = "<!-- end of the results -->";
 
 /// A sentence with the command and the machine.
@@ -37,9 +36,9 @@ pub(crate) fn origin(bench: &Bench) -> Result<String> {
     ))
 }
 
-/// Replaces the part of a page that begins with the mark `start`.
-pub(crate) fn write(file: &Path, start: &str, results: &str) -> Result<()> {
-    let page = replace(&fs::read_to_string(file)?, start, results);
+/// Replaces the part of a page between the marks for the results.
+pub(crate) fn write(file: &Path, results: &str) -> Result<()> {
+    let page = replace(&fs::read_to_string(file)?, results);
     Ok(fs::write(
         file,
         page.context("the page has no marks for the results")?,
@@ -87,16 +86,16 @@ fn falls(page: &str, comparisons: &[Comparison]) -> (usize, Vec<String>) {
     (rows.len(), rows.into_iter().flatten().collect())
 }
 
-fn replace(page: &str, start: &str, results: &str) -> Option<String> {
-    let (before, rest) = page.split_once(start)?;
+fn replace(page: &str, results: &str) -> Option<String> {
+    let (before, rest) = page.split_once(RESULTS)?;
     let (_, after) = rest.split_once(END)?;
-    Some(format!("{before}{start}{results}\n\n{END}{after}"))
+    Some(format!("{before}{RESULTS}{results}\n\n{END}{after}"))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::measure::{Goal, print};
+    use crate::measure::{Goal, print_without_goals};
 
     fn row(what: &str, goal: Goal, ours: [f64; 3]) -> Comparison {
         let (what, against) = (what.to_owned(), "by hand".to_owned());
@@ -115,7 +114,7 @@ mod tests {
             ("shorter", time, [5.0; 3]),
         ];
         let before = cases.map(|(what, goal, _)| row(what, goal, [9.0, 10.0, 11.0]));
-        let page = format!("{RESULTS}{}\n{END}", print(&before));
+        let page = format!("{RESULTS}{}\n{END}", print_without_goals(&before));
         let mut run = Vec::from(cases.map(|(what, goal, ours)| row(what, goal, ours)));
         run.push(row("new", rate, [1.0; 3]));
         let expected = [
@@ -129,10 +128,10 @@ mod tests {
     #[test]
     fn only_the_results_of_the_book_are_replaced() {
         let page = include_str!("../../book/src/performance.md");
-        let written = replace(page, RESULTS, "| new |").unwrap();
+        let written = replace(page, "| new |").unwrap();
         assert!(page.contains("| compared with") && !written.contains("| compared with"));
         assert!(written.contains(&format!("{RESULTS}| new |\n\n{END}")));
         assert!(written.contains("## Method") && written.contains("## Summary"));
-        assert_eq!(replace(&written, RESULTS, "| new |").unwrap(), written);
+        assert_eq!(replace(&written, "| new |").unwrap(), written);
     }
 }

@@ -5,10 +5,22 @@ use std::path::Path;
 use anyhow::{Context as _, Result, ensure};
 use tokio::process::Command;
 
+use crate::measure::Bench;
+
 /// The names and versions of the crates, such as `pgmq 0.33.7`.
 pub(crate) async fn list(program: &Path) -> Result<Vec<String>> {
     let list = output(Command::new(program).arg("list")).await?;
     Ok(list.lines().map(str::to_owned).collect())
+}
+
+/// The job crate with the highest rate in the section `relay`, and the program that runs it.
+pub(crate) async fn job_queue(bench: &Bench) -> Result<Option<(String, &Path)>> {
+    let Some(program) = bench.peers.as_deref() else {
+        return Ok(None);
+    };
+    let mut all = list(program).await?.into_iter();
+    let peer = all.find(|peer| peer.starts_with("graphile_worker "));
+    Ok(peer.zip(Some(program)))
 }
 
 /// Whether a crate of the list gives a whole batch to its handler.

@@ -1,14 +1,19 @@
-use std::io::{Read as _, Write as _};
+use std::io::{self, BufReader, Read as _, Write as _};
 use std::net::{Shutdown, TcpListener, TcpStream};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result};
 use outbox_runtime::prelude::*;
-use sqlx::postgres::{PgConnectOptions, PgConnection, PgPool, PgPoolOptions};
+use sqlx::postgres::{PgConnectOptions, PgConnection, PgPool, PgPoolOptions, PgSslMode};
 use sqlx::{AssertSqlSafe, ConnectOptions as _, Connection as _, Executor as _, Postgres};
 
 use crate::domain::CREATE_ACCOUNTS;
+
+/// The default size of a pool of sqlx.
+pub(crate) const DEFAULT_POOL: u32 = 10;
 
 /// The PostgreSQL server of the benchmarks.
 pub(crate) struct Server {
@@ -86,6 +91,26 @@ impl Database {
 
     /// The same database behind a proxy that delays each direction by 0.5 ms.
     pub(crate) fn one_ms_away(&self) -> Result<Self> {
+        self.behind_proxy(forward, forward)
+    }
+
+    /// The same database behind a proxy, and the number of statements that it has completed for that proxy.
+    pub(crate) fn counting_statements(&self) -> Result<(Self, Arc<AtomicU64>)> {
+        let statements = Arc::new(AtomicU64::new(0));
+        let counter = Arc::clone(&statements);
+        let proxy = self.behind_proxy(forward, move |server, client| {
+            let _closed = count_statements(&server, &client, &counter);
+            let _closed = client.shutdown(Shutdown::Both);
+        })?;
+        Ok((Self(proxy.0.ssl_mode(PgSslMode::Disable)), statements))
+    }
+
+    /// Both functions copy from their first stream to the second one.
+    fn behind_proxy(
+        &self,
+        requests: fn(TcpStream, TcpStream),
+        answers: impl Fn(TcpStream, TcpStream) + Clone + Send + 'static,
+    ) -> Result<Self> {
         let server = format!("{}:{}", self.0.get_host(), self.0.get_port());
         let listener = TcpListener::bind("127.0.0.1:0")?;
         let port = listener.local_addr()?.port();
@@ -97,8 +122,9 @@ impl Database {
                 };
                 if let (Ok(from_client), Ok(from_server)) = (client.try_clone(), server.try_clone())
                 {
-                    thread::spawn(move || forward(from_client, server));
-                    thread::spawn(move || forward(from_server, client));
+                    let answers = answers.clone();
+                    thread::spawn(move || requests(from_client, server));
+                    thread::spawn(move || answers(from_server, client));
                 }
             }
         });
@@ -119,6 +145,25 @@ fn forward(mut from: TcpStream, mut to: TcpStream) {
         }
     }
     let _closed = to.shutdown(Shutdown::Both);
+}
+
+/// Forwards the messages of a server until it closes, and counts each `CommandComplete`.
+fn count_statements(
+    server: &TcpStream,
+    mut client: &TcpStream,
+    count: &AtomicU64,
+) -> io::Result<()> {
+    client.set_nodelay(true)?;
+    let (mut server, mut header) = (BufReader::new(server), [0; 5]);
+    loop {
+        server.read_exact(&mut header)?;
+        let [kind, length @ ..] = header;
+        count.fetch_add(u64::from(kind == b'C'), Ordering::Relaxed);
+        client.write_all(&header)?;
+        // The length includes its own four bytes.
+        let body = u32::from_be_bytes(length).saturating_sub(4);
+        io::copy(&mut server.by_ref().take(body.into()), &mut client)?;
+    }
 }
 
 /// Otherwise, the next app would also park each message for the consumer of the last one.

@@ -16,10 +16,8 @@ use super::memory::{in_process, memory};
 use super::relay::{Ids, insert_with};
 use crate::domain::Deposited;
 use crate::measure::{Bench, Comparison, Goal, side};
-use crate::postgres::create_accounts;
+use crate::postgres::{DEFAULT_POOL, create_accounts};
 
-/// The default of sqlx.
-const CONNECTIONS: u32 = 10;
 /// The start of a backlog, which is not measured, in milliseconds.
 const GRACE: u64 = 3_000;
 
@@ -68,6 +66,9 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
         let figures = [(index, 0), (0, 1)];
         let against = "an idle service, plus 1 s";
         results.push(delays.compare_figures(what, against, "ms", Goal::AtMost(1.0), figures)?);
+    }
+    if bench.is_overview {
+        return Ok(results);
     }
     let sides = [10 * rows, rows].map(|rows| {
         side(format!("{rows} events"), move || async move {
@@ -124,7 +125,7 @@ async fn order(outbox: &Outbox<Postgres>, orders: usize) -> Result<Vec<Duration>
 /// The 99th percentile in milliseconds, and the same plus a second.
 async fn delay(bench: &Bench, slow: &'static str, rows: i64) -> Result<[f64; 2]> {
     let database = bench.server.database("backlog").await?;
-    let outbox = database.outbox(CONNECTIONS).await?;
+    let outbox = database.outbox(DEFAULT_POOL).await?;
     let app = service(&outbox, slow).await?;
     insert_with(outbox.pool(), 0, rows, rows.max(1), Ids::Ascending).await?;
     sleep(bench.time(GRACE, GRACE)).await;
@@ -141,7 +142,7 @@ pub(super) async fn used_memory(bench: &Bench, database: &str, rows: i64) -> Res
     let outbox = bench
         .server
         .existing_database(database)
-        .outbox(CONNECTIONS)
+        .outbox(DEFAULT_POOL)
         .await?;
     let (app, idle) = (service(&outbox, "import").await?, memory("VmRSS:")?);
     insert_with(outbox.pool(), 0, rows, rows, Ids::Ascending).await?;

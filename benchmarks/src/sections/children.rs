@@ -1,4 +1,4 @@
-mod by_hand;
+pub(super) mod by_hand;
 
 use std::ops::Range;
 use std::time::Duration;
@@ -30,7 +30,7 @@ pub(super) struct Cart {
     owner: String,
     #[aggregate(children = "cart_items")]
     items: Vec<Item>,
-    root: AggregateRoot,
+    pub(super) root: AggregateRoot,
 }
 
 #[entity]
@@ -55,8 +55,15 @@ pub(super) const CREATE_TABLES: &str = "
     )";
 
 impl Cart {
+    /// Like [`add_piece`](Self::add_piece), and raises the event.
+    pub(super) fn order_piece(&mut self, index: usize) -> Result<()> {
+        let event = self.add_piece(index)?;
+        self.raise(event);
+        Ok(())
+    }
+
     /// Adds a piece to the item with this index.
-    fn add_piece(&mut self, index: usize) -> Result<QuantityChanged> {
+    pub(super) fn add_piece(&mut self, index: usize) -> Result<QuantityChanged> {
         let item = self.items.get_mut(index).context("an item is missing")?;
         item.quantity += 1;
         Ok(QuantityChanged {
@@ -98,7 +105,7 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let measured = bench.measure(sides).await?;
     let mut results = measured.compare(what, "commits/s", &goals)?;
 
-    create_carts(outbox.pool()).await?;
+    create_carts(outbox.pool(), i64::from(connections) * CARTS_PER_WORKER).await?;
     let read = |method: Load| move || load_round(outbox, method, time);
     let sides = vec![
         side("ours", read(Load::Ours)),
@@ -121,8 +128,8 @@ fn cart_ids(worker: i64) -> Vec<i64> {
     (worker * CARTS_PER_WORKER..(worker + 1) * CARTS_PER_WORKER).collect()
 }
 
-/// Creates the carts of all workers with quantities of 0, and deletes all events.
-async fn create_carts(pool: &PgPool) -> Result<()> {
+/// Creates carts with quantities of 0, and deletes all events.
+pub(super) async fn create_carts(pool: &PgPool, count: i64) -> Result<()> {
     script(pool, CREATE_TABLES).await?;
     sqlx::query(
         "WITH cart AS (
@@ -132,7 +139,7 @@ async fn create_carts(pool: &PgPool) -> Result<()> {
          SELECT cart.id, n, 'product-' || n, 0, cart.id FROM cart, generate_series(1, $2::bigint) AS n
          ORDER BY cart.id, n",
     )
-    .bind(workers(pool).end * CARTS_PER_WORKER)
+    .bind(count)
     .bind(ITEMS_PER_CART)
     .execute(pool)
     .await?;
@@ -146,7 +153,7 @@ async fn change_round(
     time: Duration,
 ) -> Result<[f64; 1]> {
     let pool = outbox.pool();
-    create_carts(pool).await?;
+    create_carts(pool, workers(pool).end * CARTS_PER_WORKER).await?;
     let mut tasks = Vec::new();
     for worker in workers(pool) {
         let carts = load_carts(outbox, Load::Ours, &cart_ids(worker)).await?;
@@ -189,12 +196,12 @@ async fn change_items(
 }
 
 /// Each commit added a piece, a version and an event, and the events of each cart are stored in order.
-async fn check_changes(pool: &PgPool, commits: i64) -> Result<()> {
+pub(super) async fn check_changes(pool: &PgPool, commits: i64) -> Result<()> {
     let (pieces, versions, events, unordered): (i64, i64, i64, i64) = sqlx::query_as(
         "SELECT (SELECT sum(quantity)::bigint FROM cart_items), (SELECT sum(version - 1)::bigint FROM carts),
                 count(*), count(*) FILTER (WHERE sequence <> place)
          FROM (SELECT sequence, 1 + row_number() OVER (PARTITION BY aggregate_id ORDER BY id) AS place
-               FROM outbox_message) AS event",
+               FROM outbox_message WHERE event_type = 'bench.quantity-changed') AS event",
     )
     .fetch_one(pool)
     .await?;

@@ -37,7 +37,7 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     bench
         .measure(sides)
         .await?
-        .compare(&what, "s", &[Goal::AtMost(2.0)])
+        .compare(&what, "s", &[Goal::AtMost(1.5)])
 }
 
 struct Service {

@@ -1,5 +1,6 @@
 //! The whole way of a backlog: from the outbox through a broker to the committed effect of its handler.
 
+#[cfg(feature = "all-sections")]
 mod by_hand;
 
 use std::sync::Arc;
@@ -13,7 +14,9 @@ use outbox_runtime::prelude::*;
 use sqlx::postgres::{PgPool, Postgres};
 use tokio::time::{Instant, sleep};
 
+#[cfg(feature = "all-sections")]
 use super::brokers::bare::{self, Work};
+#[cfg(feature = "all-sections")]
 use super::brokers::{connect, name, urls};
 use super::children::Cart;
 use super::inbox::{CONSUMER, SLICES, check};
@@ -31,6 +34,7 @@ const BY_HAND: &str = "the bare client and SQL by hand";
 /// Maximum time without a handled event.
 const PROGRESS_TIMEOUT: Duration = Duration::from_secs(60);
 
+#[cfg(feature = "all-sections")]
 pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let rows = bench.fixed_rows(5_000);
     let near = &bench.server.database("end_to_end").await?;

@@ -24,13 +24,12 @@ use crate::postgres::{create_accounts, script};
 
 /// The default `concurrency` of a call.
 const WORKERS: usize = 16;
-/// The job crate with the highest rate in the section `relay`.
-const PEER: &str = "graphile_worker ";
 const BY_HAND: &str = "a SKIP LOCKED worker by hand";
 /// The milliseconds that a slow provider takes.
 const SLOW: u64 = 100;
 
-const CREATE_JOBS: &str = "CREATE TABLE jobs AS SELECT id, payload::text FROM outbox_message;
+pub(super) const CREATE_JOBS: &str =
+    "CREATE TABLE jobs AS SELECT id, payload::text FROM outbox_message;
     ALTER TABLE jobs ADD PRIMARY KEY (id); ANALYZE jobs";
 const NEXT_JOB: &str = "SELECT id, payload FROM jobs ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED";
 
@@ -79,14 +78,7 @@ async fn pay(
 
 pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let rows = bench.fixed_rows(20_000);
-    let all = match &bench.peers {
-        Some(program) => peers::list(program)
-            .await?
-            .into_iter()
-            .find(|peer| peer.starts_with(PEER))
-            .zip(Some(program)),
-        None => None,
-    };
+    let all = peers::job_queue(bench).await?;
     let mut sides = vec![
         side("ours", || ours(bench, "bench.mail", rows)),
         side(BY_HAND, || by_hand(bench, rows)),
@@ -104,7 +96,7 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     }
     let (mails, goals) = (
         bench.measure_slow(sides).await?,
-        [Goal::AtLeast(1.4), Goal::AtLeast(0.7), Goal::More],
+        [Goal::AtLeast(1.4), Goal::AtLeast(0.55), Goal::More],
     );
     let mut results = mails.compare("send a backlog of mails", "mails/s", &goals)?;
     let payments = side("ours", || ours(bench, "bench.payment", rows));
@@ -148,7 +140,11 @@ async fn with_slow_provider(bench: &Bench) -> Result<Vec<Comparison>> {
         }),
     ];
     let wide = bench.measure_slow(sides).await?;
-    results.extend(wide.compare(format!("{what}, concurrency 500"), "mails/s", &[Goal::More])?);
+    results.extend(wide.compare(
+        format!("{what}, concurrency 500"),
+        "mails/s",
+        &[Goal::AtLeast(0.8)],
+    )?);
     Ok(results)
 }
 

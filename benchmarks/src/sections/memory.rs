@@ -10,6 +10,7 @@ use tokio::process::Command;
 use tokio::task::JoinSet;
 use tokio::time::sleep;
 
+#[cfg(feature = "all-sections")]
 use super::database::readers::read;
 use super::end_to_end::wait_for;
 use super::relay::{AGGREGATES, NoopBroker, fill, publish, wait_for_owners};
@@ -87,6 +88,7 @@ pub(crate) async fn relay(bench: &Bench, arguments: &str) -> Result<()> {
         );
         return Ok(());
     }
+    #[cfg(feature = "all-sections")]
     if part == "mysql" {
         let (outbox, idle) = (super::mysql::connect(database).await?, memory("VmRSS:")?);
         publish(&outbox, slow, rows).await?;
@@ -94,8 +96,9 @@ pub(crate) async fn relay(bench: &Bench, arguments: &str) -> Result<()> {
         return broker.check(rows);
     }
     let outbox = bench.server.existing_database(database).outbox(5).await?;
-    let mut tasks = JoinSet::new();
+    let mut tasks = JoinSet::<Result<()>>::new();
     if part == "reader" {
+        #[cfg(feature = "all-sections")]
         read(&outbox, "bench", Arc::new(slow), &mut tasks).await?;
     } else {
         let relay = Relay::new(outbox.clone(), slow);

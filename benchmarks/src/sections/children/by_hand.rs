@@ -1,6 +1,6 @@
 use anyhow::{Result, ensure};
 use outbox_runtime::AggregateRoot;
-use sqlx::{PgPool, Row as _};
+use sqlx::{PgExecutor, PgPool, Row as _};
 use uuid::Uuid;
 
 use super::{Cart, Item, QuantityChanged};
@@ -28,7 +28,11 @@ const LOAD_WITH_ARRAY: &str = "
     FROM carts WHERE id = ANY($1) ORDER BY id";
 
 /// Stores the changed item and its event, if the cart has this version.
-pub(super) async fn commit(pool: &PgPool, event: &QuantityChanged, version: i64) -> Result<()> {
+pub(in crate::sections) async fn commit(
+    executor: impl PgExecutor<'_>,
+    event: &QuantityChanged,
+    version: i64,
+) -> Result<()> {
     let id = Uuid::now_v7();
     let query = sqlx::query(COMMIT)
         // The shard makes no difference here.
@@ -46,7 +50,7 @@ pub(super) async fn commit(pool: &PgPool, event: &QuantityChanged, version: i64)
         .bind(version)
         .bind(event.item_id)
         .bind(event.quantity);
-    let stored = query.execute(pool).await?.rows_affected();
+    let stored = query.execute(executor).await?.rows_affected();
     ensure!(stored == 1, "version conflict");
     Ok(())
 }
@@ -80,9 +84,12 @@ pub(super) async fn load_with_join(pool: &PgPool, ids: &[i64]) -> Result<Vec<Car
 type ItemRow = (i64, String, i32, i64);
 type CartRow = (i64, String, i64, Vec<ItemRow>);
 
-pub(super) async fn load_with_array(pool: &PgPool, ids: &[i64]) -> Result<Vec<Cart>> {
+pub(in crate::sections) async fn load_with_array(
+    executor: impl PgExecutor<'_>,
+    ids: &[i64],
+) -> Result<Vec<Cart>> {
     let query = sqlx::query_as(LOAD_WITH_ARRAY).bind(ids);
-    let rows: Vec<CartRow> = query.fetch_all(pool).await?;
+    let rows: Vec<CartRow> = query.fetch_all(executor).await?;
     let item = |(id, sku, quantity, price_cents): ItemRow| Item {
         id,
         sku,

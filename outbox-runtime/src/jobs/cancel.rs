@@ -31,8 +31,8 @@ const KEEP_FOR: Duration = Duration::from_secs(366 * 24 * 3_600);
 pub enum CancelOutcome {
     /// The job has had no effect, and will have none.
     Cancelled,
-    /// Its call with `on_unknown = repeat` has begun, and may have had effects. A running request is dropped within 30 s.
-    /// The call is not tried again, and its handler does not run.
+    /// Its call with `on_unknown = repeat` has begun, in this attempt or an earlier one, and may have had effects.
+    /// A running request is dropped within 30 s. The call is not tried again, and its handler does not run.
     Stopping,
     /// Nothing was changed: its handler runs, it has ended, its call is answered, or a call without `repeat` may have
     /// happened.
@@ -80,9 +80,12 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         let limited = store.limit_lock_waits(connection, true).await;
         limited.map_err(failed())?;
         let savepoint = self.savepoint().await?;
-        let written = write(store, self.connection().await?, key, call, &stored).await;
+        let written = write(store, self.begin_writes().await?, key, call, &stored).await;
         let ended = match written {
-            Ok(Some(_)) => self.release(savepoint).await,
+            Ok(Some(_)) => {
+                self.finish_writes("a cancelled job");
+                self.release(savepoint).await
+            }
             _ => self.rollback_to(savepoint).await,
         };
         // After a deadlock, MySQL has no savepoint, and the deadlock is the error to report.
@@ -96,8 +99,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
 }
 
 const UNKNOWN: &str = "its state is unknown, because retention has removed it, or its event was replaced or never committed";
-const DIFFERS: &str = "might still run it, because it has an older runtime, has started before migration 24, or has \
-                       another key or call; try again when the deployment has replaced it";
+const DIFFERS: &str = "might still run it; if it has an older runtime, or another key or call, try again after the \
+                       deployment; if it has started before migration 24, restart it";
 
 /// Writes the rows, and returns whether the job has begun. `None` means that it is too late, and the caller rolls back.
 async fn write(
@@ -123,11 +126,12 @@ async fn write(
         };
         let is_job = call.is_some_and(|call| call.is_job() && call.name == row.name);
         has_begun = match row.state {
-            CallState::NotSent => false,
+            // A long job can fail with `not_sent` after a part of its work.
+            CallState::NotSent => is_job && row.attempts > 0,
             CallState::Running | CallState::Unknown if is_job => true,
             _ => return Ok(None),
         };
-        // The next event of its aggregate waits until the claim has ended, and with it the request.
+        // The next event of its aggregate waits until the worker has stopped the request, or its claim has ended.
         wakes = wakes.filter(|_| row.state != CallState::Running);
         (row.state, row.lease) = (CallState::Settled, Duration::ZERO);
         store.update_call(connection, &row, Some("null")).await?;

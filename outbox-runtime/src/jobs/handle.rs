@@ -64,7 +64,8 @@ fn last_job<DB: Backend>(
     });
     job.ok_or_else(|| {
         Error::InvalidArgument(format!(
-            "`job_for({consumer:?})` has found no event for this consumer; call it directly after raising one"
+            "`job_for({consumer:?})` has found no event for this consumer; call it directly after raising one on this unit of \
+             work; in your own transaction, use `Outbox::join` instead of `raise_in`"
         ))
     })
 }

@@ -14,6 +14,7 @@ use super::steps::ExternalCalls;
 use crate::handler::{CallRegistration, Lookup, OnUnknown};
 use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
+use crate::service::WriteTransaction;
 use crate::store::{
     CallRow, CallState, DueLane, Error, Session, Signal, TakenMessage, first_call_key,
     next_call_key,
@@ -137,7 +138,7 @@ impl ExternalCalls {
             CallState::Answered | CallState::Settled => false,
         };
         if !is_wanted {
-            return transaction.rollback().await;
+            return self.end_unwanted(transaction, claimed, &row).await;
         }
         row.lease = Duration::ZERO;
         (row.state, row.key) = match lookup {
@@ -175,9 +176,12 @@ impl ExternalCalls {
         let mut transaction = self.context.service.begin_write().await?;
         let (connection, store) = (transaction.connection(), self.context.store());
         let row = store.lock_call(connection, claimed.row.id).await;
-        let Some(mut row) = claimed.own_row(row)?.filter(|row| claimed.is_current(row)) else {
+        let Some(mut row) = claimed.own_row(row)? else {
             return transaction.rollback().await;
         };
+        if !claimed.is_current(&row) {
+            return self.end_unwanted(transaction, claimed, &row).await;
+        }
         row.state = match claimed.was_unknown || request.may_be_sent {
             true => CallState::Unknown,
             false => CallState::NotSent,
@@ -196,6 +200,25 @@ impl ExternalCalls {
         let failure = (&request.failure, &failed);
         let stored = parking.commit_failure(transaction, lane, taken, failure, &row);
         stored.await.map(drop)
+    }
+
+    /// Drops a result that has come too late. If its job was cancelled, the next event of its aggregate has waited for the end
+    /// of the request, and continues.
+    async fn end_unwanted(
+        &self,
+        mut transaction: WriteTransaction,
+        claimed: &ClaimedCall,
+        row: &CallRow,
+    ) -> Result<(), Error> {
+        if row.state != CallState::Settled || row.attempts != claimed.row.attempts {
+            return transaction.rollback().await;
+        }
+        let store = self.context.store();
+        let woken = store.wake_messages(transaction.connection(), row.id, false);
+        woken.await.map_err(Error::database(STORING))?;
+        transaction.commit().await?;
+        self.context.parked.notify_one();
+        Ok(())
     }
 }
 

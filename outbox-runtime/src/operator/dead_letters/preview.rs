@@ -163,14 +163,16 @@ impl Service {
         ids: &[i64],
         failures: &BTreeMap<i64, FailureRow>,
     ) -> Result<Vec<String>, Error> {
-        let calls = self
-            .store
-            .calls_of_parked(&mut *self.connection().await?, ids)
-            .await;
+        let mut connection = self.connection().await?;
+        let calls = self.store.calls_of_parked(&mut *connection, ids).await;
+        let calls = calls.map_err(Error::database(READING))?;
+        let open = Vec::from_iter(calls.iter().filter(|one| !one.3).map(|one| one.0));
+        let running = self.store.lock_running_jobs(&mut *connection, &open).await;
+        let running = running.map_err(Error::database(READING))?;
         let mut groups = BTreeMap::new();
-        for (message, call, name, has_happened) in calls.map_err(Error::database(READING))? {
-            let may_repeat =
-                !has_happened && failures.get(&message).is_some_and(|one| one.may_repeat);
+        for (message, call, name, has_happened) in calls {
+            let may_repeat = running.contains(&message)
+                || !has_happened && failures.get(&message).is_some_and(|one| one.may_repeat);
             groups
                 .entry((name, has_happened, may_repeat))
                 .or_insert((0, message, call))
@@ -181,7 +183,9 @@ impl Service {
             (u64, _, _),
         )| {
             let effect = match (has_happened, action) {
-                (_, OperatorAction::Discard) if may_repeat => "A discard ends it",
+                (_, OperatorAction::Discard) if may_repeat => {
+                    "A discard ends it, and stops it if it is running"
+                }
                 (_, OperatorAction::Requeue) if may_repeat => "A requeue can repeat its effect",
                 (true, OperatorAction::Discard) => {
                     "A discard does not undo it, and no handler records its answer"

@@ -135,7 +135,9 @@ pub enum Refusal {
         head: ParkedId,
     },
     /// A consumer is handling a message of its lane or making its external call, or another operator is changing one.
-    #[error("its lane is in use by a consumer or another operator; try again")]
+    #[error(
+        "its lane is in use by another operator, or by a handler or a call that can't be stopped; try again after its end"
+    )]
     Locked,
     /// The stored position of its shard has not passed it yet. If it were discarded and the relay crashed, it would
     /// be published.

@@ -100,6 +100,19 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         self.run_savepoint("RELEASE SAVEPOINT", savepoint.0).await
     }
 
+    /// The connection for statements that must commit together. Until [`finish_writes`](Self::finish_writes) or a rollback to a
+    /// savepoint, the unit of work can't commit.
+    pub(crate) async fn begin_writes(&mut self) -> Result<&mut DB::Connection, Error> {
+        self.step.begin()?;
+        self.access.writer(&self.outbox).await
+    }
+
+    /// `change` names what a forgotten commit would lose.
+    pub(crate) fn finish_writes(&mut self, change: &'static str) {
+        self.step.tracker.changed(change);
+        self.step.finish();
+    }
+
     async fn run_savepoint(&mut self, command: &str, number: u64) -> Result<(), Error> {
         self.step.begin_unchecked();
         let connection = self.access.writer(&self.outbox).await?;

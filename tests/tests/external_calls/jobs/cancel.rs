@@ -18,6 +18,10 @@ on_each_database!(
     #[ci(all)]
     a_discard_stops_a_job_but_no_payment,
     a_rollback_cancels_nothing,
+    a_forgotten_commit_is_reported,
+    an_interrupted_cancellation_commits_all_or_nothing,
+    a_payment_can_be_cancelled_until_it_may_have_happened,
+    the_next_job_does_not_wait_for_the_claim_of_a_stopped_one,
     it_is_refused_if_it_could_stop_another_job,
     a_cancelled_job_leaves_the_queue_of_its_rate_limit,
     #[ci(all)]
@@ -30,11 +34,7 @@ async fn a_failing_job_ends_at_once_and_frees_its_aggregate<DB: TestDatabase>(
     let (outbox, jobs) = (&fixture.outbox, Jobs::new());
     let consumers = &["job.plain", "job.export"];
     let _worker = worker(&fixture, consumers, &jobs);
-    for (of, step, of_call) in [
-        ("a", Step::Fail, Cancelled),
-        ("b", Step::Lose, Stopping),
-        ("c", Step::Reject, Cancelled),
-    ] {
+    for (of, step) in [("a", Step::Fail), ("b", Step::Lose), ("c", Step::Reject)] {
         jobs.starts.lock().unwrap().clear();
         let job = enqueue(outbox, "job.plain", (of, 1), step).await;
         let call = job.to_string().replace("job.plain", "job.export");
@@ -45,7 +45,7 @@ async fn a_failing_job_ends_at_once_and_frees_its_aggregate<DB: TestDatabase>(
         eventually!(statuses().await.iter().all(|one| one.attempts == 1));
         assert_eq!(cancel(outbox, &job).await, Cancelled);
         for _click in 0..2 {
-            assert_eq!(cancel(outbox, &call).await, of_call);
+            assert_eq!(cancel(outbox, &call).await, Stopping);
         }
         fixture.wait_for(PARKED, 0).await;
         assert_eq!(state(outbox, &next).await, JobState::Done);
@@ -121,7 +121,7 @@ async fn it_is_refused_beside_an_instance_that_might_run_the_job<DB: TestDatabas
         fixture.run_sql(other_release).await;
         let error = try_cancel(outbox, &job).await.unwrap_err();
         assert!(matches!(error, Error::CancelRefused(_)), "{error}");
-        assert!(error.to_string().contains("try again when the deployment"));
+        assert!(error.to_string().contains("try again after the deployment"));
     }
     // That instance does not have this consumer.
     let other = enqueue(outbox, "job.plain", ("a", 2), Step::Succeed).await;
@@ -180,6 +180,65 @@ async fn a_rollback_cancels_nothing<DB: TestDatabase>(fixture: Fixture<DB>) {
     let _worker = worker(&fixture, &["job.export"], &jobs);
     eventually!(state(outbox, &job).await == JobState::Done);
     assert_eq!(jobs.started(), [1]);
+}
+
+async fn a_forgotten_commit_is_reported<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let job = enqueue(&fixture.outbox, "job.export", ("a", 1), Step::Succeed).await;
+    let forget = async || {
+        let mut uow = fixture.outbox.begin(MessageContext::new()).await?;
+        uow.cancel_job(&job).await
+    };
+    let error = fixture.outbox.retry(forget).await.unwrap_err().to_string();
+    assert!(error.contains("a cancelled job"), "{error}");
+    assert_eq!(state(&fixture.outbox, &job).await, JobState::Waiting);
+}
+
+async fn an_interrupted_cancellation_commits_all_or_nothing<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let job = enqueue(&fixture.outbox, "job.export", ("a", 1), Step::Succeed).await;
+    let rows = "SELECT (SELECT count(*) FROM inbox_cancellation) + (SELECT count(*) FROM inbox_call) + count(*) FROM inbox_message";
+    for polls in 0.. {
+        let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
+        outbox_tests::cancel_after(polls, uow.cancel_job(&job)).await;
+        drop(uow.commit().await);
+        match fixture.number(rows).await {
+            0 => {}
+            rows => return assert_eq!(rows, 3, "after {polls} polls"),
+        }
+    }
+}
+
+async fn a_payment_can_be_cancelled_until_it_may_have_happened<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let _worker = worker(&fixture, &["job.payment"], &jobs);
+    for (of, step, outcome) in [("a", Step::Fail, Cancelled), ("b", Step::Lose, TooLate)] {
+        let job = enqueue(outbox, "job.payment", (of, 1), step).await;
+        eventually!(outbox.job_statuses([&job]).await.unwrap()[0].attempts == 1);
+        assert_eq!(cancel(outbox, &job).await, outcome);
+    }
+    fixture.wait_for(PARKED, 1).await;
+}
+
+async fn the_next_job_does_not_wait_for_the_claim_of_a_stopped_one<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let gate = jobs.gate.write().await;
+    let job = enqueue(outbox, "job.export", ("a", 1), Step::Hang).await;
+    let next = enqueue(outbox, "job.export", ("a", 2), Step::Succeed).await;
+    let mut timers = Timers::STOPPED;
+    timers.call_claim = HOUR;
+    let _worker = worker_with(&fixture, &["job.export"], &jobs, options().timers(timers));
+    fixture.wait_for(PARKED, 2).await;
+    eventually!(jobs.running() == 1);
+    assert_eq!(cancel(outbox, &job).await, Stopping);
+    assert_eq!(state(outbox, &next).await, JobState::Waiting);
+    drop(gate);
+    eventually!(state(outbox, &next).await == JobState::Done);
+    assert_eq!(state(outbox, &job).await, JobState::Cancelled);
 }
 
 async fn it_is_refused_if_it_could_stop_another_job<DB: TestDatabase>(fixture: Fixture<DB>) {

@@ -90,7 +90,7 @@ pub async fn exports_of(
         title,
         state: match (&file, status.state) {
             (Some(_), _) => JobState::Done,              // also after retention
-            (None, JobState::Done) => JobState::Running, // it has ended after the query above
+            (None, JobState::Done) => JobState::Running, // it has stored its file since the query
             (None, state) => state,
         },
         failed_attempts: status.attempts,

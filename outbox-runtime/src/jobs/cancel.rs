@@ -60,30 +60,22 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     pub async fn cancel_job(&mut self, job: &JobHandle) -> Result<CancelOutcome, Error> {
         let (service, failed) = (self.outbox().inner.clone(), || Error::database(CANCELLING));
         let (store, call): (&Store, _) = (&service.store, check_handlers(job)?);
-        let connection = self.connection().await?;
-        let stored = match read_jobs(store, connection, &[job]).await?.pop() {
-            Some(stored) if stored.state != JobState::Unknown => stored,
-            _ => return Err(refused(job, UNKNOWN)),
-        };
-        if stored.row.has_begun.is_some() || stored.row.is_finished {
+        let checked = check_stored(store, self.begin_step().await?, job, call).await;
+        if !matches!(checked, Err(Error::Database { .. })) {
+            self.finish_step(None);
+        }
+        let stored = checked?;
+        if stored.has_ended() {
             return Ok(outcome(stored.row.has_begun));
         }
-        let key = JobKey {
-            consumer: &stored.consumer,
-            event_type: &job.event,
-            id: job.message.id,
-        };
-        let other = store.differing_instance(connection, key, call.map_or("", |call| call.name));
-        if let Some(process) = other.await.map_err(failed())? {
-            return Err(refused(job, &format!("the instance {process:?} {DIFFERS}")));
-        }
-        let limited = store.limit_lock_waits(connection, true).await;
-        limited.map_err(failed())?;
+        let limited = store.limit_lock_waits(self.begin_step().await?, true);
+        limited.await.map_err(failed())?;
+        self.finish_step(None);
         let savepoint = self.savepoint().await?;
-        let written = write(store, self.begin_writes().await?, key, call, &stored).await;
+        let written = write(store, self.begin_step().await?, job, call, &stored).await;
         let ended = match written {
             Ok(Some(_)) => {
-                self.finish_writes("a cancelled job");
+                self.finish_step(Some("a cancelled job"));
                 self.release(savepoint).await
             }
             _ => self.rollback_to(savepoint).await,
@@ -91,10 +83,45 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         // After a deadlock, MySQL has no savepoint, and the deadlock is the error to report.
         let has_begun = written.map_err(failed());
         if ended.is_ok() {
-            let restored = store.limit_lock_waits(self.connection().await?, false);
+            let restored = store.limit_lock_waits(self.begin_step().await?, false);
             restored.await.map_err(failed())?;
+            self.finish_step(None);
         }
         has_begun.and_then(|has_begun| ended.map(|()| outcome(has_begun)))
+    }
+}
+
+impl StoredJob {
+    const fn has_ended(&self) -> bool {
+        self.row.has_begun.is_some() || self.row.is_finished
+    }
+
+    fn key<'a>(&'a self, job: &'a JobHandle) -> JobKey<'a> {
+        JobKey {
+            consumer: &self.consumer,
+            event_type: &job.event,
+            id: job.message.id,
+        }
+    }
+}
+
+/// Reads the job, and checks that each running instance would respect its cancellation.
+async fn check_stored(
+    store: &Store,
+    connection: &mut dyn Session,
+    job: &JobHandle,
+    call: Option<&CallRegistration>,
+) -> Result<StoredJob, Error> {
+    let stored = match read_jobs(store, connection, &[job]).await?.pop() {
+        Some(stored) if stored.has_ended() => return Ok(stored),
+        Some(stored) if stored.state != JobState::Unknown => stored,
+        _ => return Err(refused(job, UNKNOWN)),
+    };
+    let call = call.map_or("", |call| call.name);
+    let other = store.differing_instance(connection, stored.key(job), call);
+    match other.await.map_err(Error::database(CANCELLING))? {
+        Some(process) => Err(refused(job, &format!("the instance {process:?} {DIFFERS}"))),
+        None => Ok(stored),
     }
 }
 
@@ -106,10 +133,11 @@ const DIFFERS: &str = "might still run it; if it has an older runtime, or anothe
 async fn write(
     store: &Store,
     connection: &mut dyn Session,
-    key: JobKey<'_>,
+    job: &JobHandle,
     call: Option<&CallRegistration>,
     stored: &StoredJob,
 ) -> SqlResult<Option<bool>> {
+    let key = stored.key(job);
     let earlier = store.begin_cancellation(connection, key, stored.due_in + KEEP_FOR);
     if let Some(has_begun) = earlier.await? {
         return Ok(Some(has_begun));

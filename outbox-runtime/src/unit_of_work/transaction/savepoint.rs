@@ -100,16 +100,19 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         self.run_savepoint("RELEASE SAVEPOINT", savepoint.0).await
     }
 
-    /// The connection for statements that must commit together. Until [`finish_writes`](Self::finish_writes) or a rollback to a
-    /// savepoint, the unit of work can't commit.
-    pub(crate) async fn begin_writes(&mut self) -> Result<&mut DB::Connection, Error> {
+    /// Like [`connection`](Self::connection), for statements of the runtime. If they are interrupted, the unit of work can't
+    /// commit, so follow them with [`finish_step`](Self::finish_step) or a rollback to a savepoint.
+    pub(crate) async fn begin_step(&mut self) -> Result<&mut DB::Connection, Error> {
+        self.connection().await?;
         self.step.begin()?;
         self.access.writer(&self.outbox).await
     }
 
     /// `change` names what a forgotten commit would lose.
-    pub(crate) fn finish_writes(&mut self, change: &'static str) {
-        self.step.tracker.changed(change);
+    pub(crate) fn finish_step(&mut self, change: Option<&'static str>) {
+        if let Some(change) = change {
+            self.step.tracker.changed(change);
+        }
         self.step.finish();
     }
 

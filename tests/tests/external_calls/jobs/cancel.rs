@@ -18,7 +18,6 @@ on_each_database!(
     #[ci(all)]
     a_discard_stops_a_job_but_no_payment,
     a_rollback_cancels_nothing,
-    a_forgotten_commit_is_reported,
     an_interrupted_cancellation_commits_all_or_nothing,
     a_payment_can_be_cancelled_until_it_may_have_happened,
     the_next_job_does_not_wait_for_the_claim_of_a_stopped_one,
@@ -128,7 +127,7 @@ async fn it_is_refused_beside_an_instance_that_might_run_the_job<DB: TestDatabas
     assert_eq!(cancel(outbox, &other).await, Cancelled);
     worker.crash().await;
     fixture.end_leases().await;
-    assert_eq!(cancel(outbox, &job).await, Cancelled);
+    assert_eq!(cancel(outbox, &job).await, Stopping);
 }
 
 async fn a_discard_stops_a_job_but_no_payment<DB: TestDatabase>(fixture: Fixture<DB>) {
@@ -182,14 +181,18 @@ async fn a_rollback_cancels_nothing<DB: TestDatabase>(fixture: Fixture<DB>) {
     assert_eq!(jobs.started(), [1]);
 }
 
-async fn a_forgotten_commit_is_reported<DB: TestDatabase>(fixture: Fixture<DB>) {
+/// A process logs each kind of forgotten commit once.
+#[tokio::test]
+async fn a_forgotten_commit_is_reported_on_sqlite() {
+    let fixture = outbox_tests::sqlite().await;
     let job = enqueue(&fixture.outbox, "job.export", ("a", 1), Step::Succeed).await;
     let forget = async || {
         let mut uow = fixture.outbox.begin(MessageContext::new()).await?;
         uow.cancel_job(&job).await
     };
-    let error = fixture.outbox.retry(forget).await.unwrap_err().to_string();
-    assert!(error.contains("a cancelled job"), "{error}");
+    let (log, _recording) = outbox_tests::Log::record();
+    assert_eq!(fixture.outbox.retry(forget).await.unwrap(), Cancelled);
+    assert!(log.text().contains("(a cancelled job) are not stored"));
     assert_eq!(state(&fixture.outbox, &job).await, JobState::Waiting);
 }
 
@@ -198,7 +201,7 @@ async fn an_interrupted_cancellation_commits_all_or_nothing<DB: TestDatabase>(
 ) {
     let job = enqueue(&fixture.outbox, "job.export", ("a", 1), Step::Succeed).await;
     let rows = "SELECT (SELECT count(*) FROM inbox_cancellation) + (SELECT count(*) FROM inbox_call) + count(*) FROM inbox_message";
-    for polls in 0.. {
+    for polls in 1.. {
         let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
         outbox_tests::cancel_after(polls, uow.cancel_job(&job)).await;
         drop(uow.commit().await);

@@ -43,9 +43,9 @@
 mod context;
 mod cursors;
 mod gaps;
-mod kept_connection;
 mod periodic_task;
 mod ranges;
+mod read_connection;
 mod reader;
 mod shards;
 mod size_limits;

@@ -12,8 +12,8 @@ use tokio::time::Instant;
 
 use super::context::{Context, Memory, result_of_task};
 use super::cursors::{Cursors, ReadRange};
-use super::kept_connection::{KeptConnection, READING};
 use super::periodic_task::PeriodicTask;
+use super::read_connection::{READING, ReadConnection};
 use super::shards::Shards;
 use super::size_limits::SizeLimits;
 use crate::domain::SHARDS;
@@ -22,6 +22,11 @@ use crate::store::{Error, LogRead, LogRequest, LogRow, ShardSet, Signal};
 /// Maximum pause while an id is missing. Its transaction may end at any time, and writers in other
 /// languages may send no notification.
 const GAP_PAUSE: Duration = Duration::from_millis(100);
+/// The number of unfinished messages from which a new one would have to wait anyway.
+const BUSY: usize = 32;
+/// Minimum time between two rounds of a busy reader. Each handler that raises an event signals it, and would otherwise cause
+/// a read.
+const BUSY_PAUSE: Duration = Duration::from_millis(10);
 /// Minimum number of rows of a read, even if messages are large.
 const MIN_ROWS: usize = 8;
 /// Maximum factor by which a read asks for more rows because it needs only some shards.
@@ -37,7 +42,9 @@ pub(crate) struct LogReader {
     /// Signals new events.
     events: Option<watch::Receiver<u64>>,
     poll_pause: Duration,
-    connection: Arc<KeptConnection>,
+    /// While its owner is busy, the time before which a signal starts no round.
+    earliest_read: Option<Instant>,
+    connection: Arc<ReadConnection>,
     pub(crate) cursors: Cursors,
     /// If it is set, the next reads may leave out the rows of other event types.
     pub(crate) event_types: Option<Vec<String>>,
@@ -96,7 +103,8 @@ impl LogReader {
             task: PeriodicTask::new(problem, Instant::now()),
             events: (limits.needs_content).then(|| service.signals.subscribe(Signal::Events)),
             poll_pause: Duration::ZERO,
-            connection: Arc::new(KeptConnection::new(service.clone())),
+            earliest_read: None,
+            connection: Arc::new(ReadConnection::new(service.clone())),
             cursors: Cursors::default(),
             event_types: None,
             round: None,
@@ -162,7 +170,13 @@ impl LogReader {
         } else if let Some(events) = &mut self.events
             && events.changed().await.is_ok()
         {
-            self.read_soon();
+            match self.earliest_read {
+                Some(earliest) if !self.task.is_failing() => {
+                    self.poll_pause = Duration::ZERO;
+                    self.task.run_by(earliest);
+                }
+                _ => self.read_soon(),
+            }
         } else {
             std::future::pending().await
         }
@@ -174,6 +188,7 @@ impl LogReader {
         if let Some(events) = &mut self.events {
             events.mark_unchanged();
         }
+        self.earliest_read = (held.messages >= BUSY).then(|| Instant::now() + BUSY_PAUSE);
         self.sizes.no_room_for = 0;
         self.round = Some(Round {
             // A probe must see the rows of the read that failed.

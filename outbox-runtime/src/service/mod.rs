@@ -8,6 +8,7 @@
 mod connection;
 mod connection_limit;
 mod connection_watch;
+mod kept_connection;
 mod long_runs;
 mod notifier;
 mod operation;
@@ -29,6 +30,7 @@ use std::time::Instant;
 use tokio::sync::{Mutex, Semaphore};
 
 pub(crate) use self::connection::{Connection, dead_connection, fault_point};
+pub(crate) use self::kept_connection::KeptConnection;
 use self::long_runs::LongRuns;
 pub(crate) use self::long_runs::{LONG_RUN, LongRun};
 use self::notifier::Notifier;
@@ -73,6 +75,8 @@ pub(crate) struct ServiceState {
     pub(crate) saw_crash: AtomicBool,
     /// Notifies other processes. `None` if notifications are disabled or not supported.
     notifier: Option<Notifier>,
+    /// When it has last signalled events before their commit.
+    signalled_early: std::sync::Mutex<Option<Instant>>,
     /// One permit for a database with a single writer. Writers wait here in order, instead of failing if the lock
     /// of the file is not released in time.
     write_lock: Arc<Semaphore>,
@@ -109,6 +113,7 @@ impl Service {
             listening: Mutex::default(),
             saw_crash: AtomicBool::new(false),
             notifier: (notifies && database.has_notifications).then(Notifier::default),
+            signalled_early: std::sync::Mutex::default(),
             write_lock: Arc::new(Semaphore::new(1)),
         }))
     }

@@ -5,11 +5,15 @@ use tokio::time::{Instant, sleep};
 
 use super::{Service, dead_connection};
 use crate::error::error_text;
+use crate::lock::lock;
 use crate::policy::backoff::Backoff;
 use crate::store::{Error, Signal};
 
 /// Time limit of a notification. The next ones wait for it.
 const TIMEOUT: Duration = Duration::from_secs(30);
+
+/// Minimum time between two signals before a commit. Within it, the pauses of the readers are still short.
+const EARLY_INTERVAL: Duration = Duration::from_millis(100);
 
 const NOTIFYING: &str = "notifying other processes";
 
@@ -24,6 +28,16 @@ impl Service {
         {
             let service = self.clone();
             runtime.spawn(async move { guard.send_all(|signals| service.notify(signals)).await });
+        }
+    }
+
+    /// Signals events that the user's transaction has not committed yet. A plain `commit` sends no signal, so an idle reader
+    /// would find them after up to a second. After this signal, its pauses begin at 10 ms again.
+    pub(crate) fn signal_before_commit(&self) {
+        let mut last = lock(&self.signalled_early);
+        if last.is_none_or(|at| at.elapsed() >= EARLY_INTERVAL) {
+            *last = Some(std::time::Instant::now());
+            self.signal(Signal::Events);
         }
     }
 

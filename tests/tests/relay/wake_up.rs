@@ -2,15 +2,17 @@
 
 use std::time::{Duration, Instant};
 
-use outbox_runtime::Outbox;
 use outbox_runtime::fault::Timers;
 use outbox_runtime::relay::RelayOptions;
+use outbox_runtime::{MessageContext, Outbox};
+use outbox_test_support::PATIENCE;
+use outbox_tests::bank::BellRang;
 use outbox_tests::{
     Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_each_database,
     postgres, quick,
 };
 use sqlx::PgPool;
-use sqlx::postgres::PgPoolOptions;
+use sqlx::postgres::{PgListener, PgPoolOptions};
 
 on_each_database!(a_commit_in_the_same_process_wakes_the_relay);
 
@@ -61,6 +63,35 @@ async fn a_commit_in_another_process_wakes_the_relay() {
         }
     }
     relay.stop().await;
+}
+
+/// A plain commit sends no signal, so the readers get one before it.
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn an_event_in_an_own_transaction_notifies_before_the_commit() {
+    let fixture = postgres().await;
+    let channel = "SELECT 'outbox_' || 'outbox_message'::regclass::oid::text";
+    let mut listener = PgListener::connect(&fixture.url).await.unwrap();
+    listener
+        .listen(&fixture.texts(channel).await[0])
+        .await
+        .unwrap();
+    let (context, event) = (MessageContext::new, || BellRang { times: 1 });
+    for is_statement in [false, true] {
+        // Another process, whose last signal is no recent one.
+        let outbox = Outbox::new("test", fixture.pool.clone());
+        let mut transaction = fixture.pool.begin().await.unwrap();
+        match is_statement {
+            true => drop(outbox.statement(context()).raise(event()).build().unwrap()),
+            false => outbox
+                .raise_in(&mut transaction, context(), event())
+                .await
+                .unwrap(),
+        }
+        let received = tokio::time::timeout(PATIENCE, listener.recv()).await;
+        assert_eq!(received.unwrap().unwrap().payload(), "events");
+        assert_eq!(fixture.events().await, 0);
+    }
 }
 
 #[tokio::test]

@@ -14,7 +14,7 @@ use super::request::{CLAIMING, ClaimedCall, PendingCall, STORING};
 use crate::inbox::combined_step::CombinedStep;
 use crate::inbox::context::Context;
 use crate::inbox::keys::KeyedMessage;
-use crate::service::{Service, store_write};
+use crate::service::{KeptConnection, Service};
 use crate::store::{CallRow, CallState, DueLane, Error, NewAnswer, NewCall, first_call_key};
 
 /// Maximum time for which an empty lane waits for others.
@@ -25,6 +25,8 @@ pub(crate) const REMOVING: &str = "removing a lane of parked messages";
 pub(crate) struct NewCalls {
     service: Service,
     group: String,
+    /// The claims and the answers of a backlog alternate, so they share it.
+    kept: KeptConnection,
     claims: CombinedStep<NewCall, (i64, Instant)>,
     answers: CombinedStep<NewAnswer, bool>,
     removals: CombinedStep<DueLane, ()>,
@@ -35,6 +37,7 @@ impl NewCalls {
         Self {
             service: context.service.clone(),
             group: context.handlers.group.clone(),
+            kept: KeptConnection::new(context.service.clone()),
             claims: CombinedStep::new(),
             answers: CombinedStep::new(),
             removals: CombinedStep::new(),
@@ -73,11 +76,11 @@ impl NewCalls {
         };
         let claim = |calls: Vec<_>| {
             service.unless_lost(CLAIMING, async move {
-                let mut writing = service.write_connection().await?;
+                let mut lent = self.kept.take_or_acquire().await?;
                 let claimed_at = Instant::now();
-                let ids = service.store.claim_new_calls(writing.connection(), &calls);
+                let ids = service.store.claim_new_calls(&mut *lent.connection, &calls);
                 let ids = ids.await.map_err(Error::database(CLAIMING))?.into_iter();
-                writing.finish().await?;
+                self.kept.finish(lent).await?;
                 Ok(ids.map(|(index, id)| (index, (id, claimed_at))).collect())
             })
         };
@@ -94,7 +97,12 @@ impl NewCalls {
         let service = &self.service;
         let store = |answers: Vec<_>| {
             service.unless_lost(STORING, async move {
-                store_write!(service, STORING, answer_new_calls(&answers))
+                let mut lent = self.kept.take_or_acquire().await?;
+                let stored = service
+                    .store
+                    .answer_new_calls(&mut *lent.connection, &answers);
+                let stored = stored.await.map_err(Error::database(STORING))?;
+                self.kept.finish(lent).await.map(|()| stored)
             })
         };
         self.answers.run(answer, Duration::ZERO, store).await

@@ -133,6 +133,9 @@ impl<DB: Backend> EventStatementBuilder<'_, DB> {
         }
         let batch = stage.take();
         self.outbox.inner.limits.check(&batch)?;
+        if !batch.events.is_empty() {
+            self.outbox.inner.signal_before_commit();
+        }
         Ok(EventStatement {
             sql: self.outbox.inner.typed.store.insert_json_events(&batch)?,
             parameter: batch.events_as_json()?,

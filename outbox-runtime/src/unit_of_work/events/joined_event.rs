@@ -15,7 +15,7 @@ impl<DB: Backend> Outbox<DB> {
     /// Writes an event into your open transaction, at once. It has no aggregate, and so no guaranteed order.
     ///
     /// Any commit of the transaction stores the event. [`Outbox::commit`] also notifies the relays, which otherwise find
-    /// it at their next poll.
+    /// it by polling, usually within milliseconds.
     ///
     /// ```
     /// # use outbox_runtime::prelude::*;

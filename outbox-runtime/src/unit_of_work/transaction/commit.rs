@@ -144,6 +144,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         progress.set_committing();
         if self.is_joined {
             self.record_joined(written.flags).await?;
+            if self.stage.had_events() {
+                self.outbox.inner.signal_before_commit();
+            }
             self.step.tracker.committed();
             return Ok(None);
         }

@@ -26,7 +26,7 @@ pub async fn request(outbox: &Outbox<Postgres>, cents: i64) -> Result<()> {
     let context = MessageContext::new();
     let event = PayoutWanted { payout_id, cents };
     outbox.raise_in(&mut tx, context, event).await?;
-    outbox.commit(tx).await // `tx.commit()` works too, but the job starts later
+    outbox.commit(tx).await // `tx.commit()` works too
 }
 
 #[external_call(name = "bank.transfer", on_unknown = retry(within = "24h"))]

@@ -280,7 +280,12 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     pub(super) async fn write_batch(&mut self, mut batch: WriteBatch<DB>) -> Result<(), Error> {
         (batch.is_joined, batch.generated) = (self.is_joined, self.generated.clone());
         self.outbox.inner.limits.check(&batch)?;
-        self.check_transaction().await?;
+        // The statement can only tell if the transaction has written, as that of a handler has.
+        let checks = self.needs_check && self.handled.is_some() && batch.can_check();
+        batch.checks_transaction = checks;
+        if !checks {
+            self.check_transaction().await?;
+        }
         let lost = self.access.lost(&self.outbox);
         let connection = self.access.writer(&self.outbox).await?;
         // If a later statement is refused, the owner of the transaction could still commit the earlier ones.
@@ -298,6 +303,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             written = write => written,
             () = lost => Err(Error::database("writing a unit of work")(dead_connection())),
         };
+        self.needs_check &= written.is_err() || !checks;
         written
             .inspect_err(|error| self.outbox.notice(error))
             .map_err(|error| self.explain(error))
@@ -337,9 +343,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
         if self.needs_check && (self.is_joined || !DB::CAPABILITIES.commits_implicitly) {
             DB::check_transaction(self.access.writer(&self.outbox).await?)
                 .await
-                .map_err(Error::database(
-                    "continuing a transaction that has ended or in which a statement has failed",
-                ))
+                .map_err(Error::database(store::CONTINUING))
                 .map_err(|error| self.retry_lock.explain(error))?;
             self.needs_check = false;
         }

@@ -50,6 +50,10 @@ pub struct EventRow {
     pub(crate) origin: Option<Arc<SharedColumns>>,
 }
 
+/// The operation in the error of a check of the transaction.
+pub(crate) const CONTINUING: &str =
+    "continuing a transaction that has ended or in which a statement has failed";
+
 /// The end of the key of a rescheduled event whose business key is already in the outbox. A template can't contain a
 /// tab. `scheduled_move.sql` moves such an event without its key.
 pub(crate) const REPEATED_KEY: &str = "\tagain";
@@ -137,6 +141,8 @@ pub struct WriteBatch<DB: Database> {
     pub generated: Vec<&'static Table>,
     /// Whether the transaction belongs to the user.
     pub is_joined: bool,
+    /// Whether its statement must check that the transaction is still open. See [`can_check`](Self::can_check).
+    pub(crate) checks_transaction: bool,
     /// The events, in the order in which they were raised.
     pub events: Vec<EventRow>,
     /// The scheduled events.
@@ -157,6 +163,7 @@ impl<DB: Database> Default for WriteBatch<DB> {
             missed_keys: Vec::new(),
             generated: Vec::new(),
             is_joined: false,
+            checks_transaction: false,
             events: Vec::new(),
             scheduled: Vec::new(),
             answer: None,
@@ -235,6 +242,11 @@ pub(in crate::store) fn headers_json(headers: &BTreeMap<String, String>) -> Opti
 }
 
 impl<DB: WriteStore> WriteBatch<DB> {
+    /// Whether its statement can also check the transaction, which saves a round trip after SQL of the user.
+    pub(crate) fn can_check(&self) -> bool {
+        self.is_one_statement() && self.rows.is_empty() && self.answer.is_none()
+    }
+
     /// Whether it is atomic without a transaction.
     pub fn is_one_statement(&self) -> bool {
         DB::ONE_STATEMENT && self.arguments.len() <= 1 && self.version_checks.is_empty()

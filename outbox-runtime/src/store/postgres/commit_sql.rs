@@ -21,17 +21,23 @@ use crate::store::{Change, RowWrite, TypedStore, WriteStep};
 /// Marks the error that the statement raises on purpose if a row has another version or already exists.
 pub(super) const CONFLICT: &str = "outbox-conflict:";
 
+/// True only in a transaction that has written before this statement, and so is still open. The main query reads it before
+/// any insert begins, and a part with several readers is computed once.
+const HAS_WRITTEN: &str = "SELECT pg_current_xact_id_if_assigned() IS NOT NULL AS has_written";
+
 /// The inserts of stored, scheduled and rescheduled events.
 pub(super) type Inserts = [Option<InsertShape>; 3];
 
 /// The statement for `rows`. It first locks those with the indexes `locks`, in this order. `answer` is the
-/// number of arguments before those of a request's answer.
+/// number of arguments before those of a request's answer. With `checks_transaction`, it inserts nothing and returns no
+/// row unless its transaction has already written.
 pub(super) fn statement(
     store: &TypedStore<Postgres>,
     rows: &[RowWrite],
     locks: Vec<usize>,
     inserts: Inserts,
     answer: Option<usize>,
+    checks_transaction: bool,
 ) -> Arc<str> {
     let row = |row: &RowWrite| RowShape {
         table: ptr::from_ref(row.table).addr(),
@@ -45,6 +51,7 @@ pub(super) fn statement(
         locks,
         inserts,
         answer,
+        checks_transaction,
     };
     let commits = &store.own.commits;
     commits.get_or_create(shape, |shape| text(store, rows, shape))
@@ -63,6 +70,7 @@ struct Shape {
     locks: Vec<usize>,
     inserts: Inserts,
     answer: Option<usize>,
+    checks_transaction: bool,
 }
 
 /// Determines the SQL of a write.
@@ -121,6 +129,10 @@ fn text(store: &TypedStore<Postgres>, rows: &[RowWrite], shape: &Shape) -> Strin
         parts.push((format!("outbox_write{n}"), write));
         checks.push(has_succeeded(row, n, rows.len() == 1));
     }
+    if shape.checks_transaction {
+        parts.push(("outbox_before".to_owned(), HAS_WRITTEN.to_owned()));
+        checks.push("(SELECT has_written FROM outbox_before)".to_owned());
+    }
     // The planner can drop a write with its condition, for example if no partition matches. So all checks are repeated.
     let filter = match checks.is_empty() {
         true => String::new(),
@@ -140,7 +152,7 @@ fn text(store: &TypedStore<Postgres>, rows: &[RowWrite], shape: &Shape) -> Strin
         let sql = format!("{select}\n{}", insert.on_conflict(store));
         parts.push((format!("outbox_events{n}"), sql));
     }
-    let main = match has_inserts {
+    let main = match has_inserts && !shape.checks_transaction {
         true => parts.pop().map(|(_, sql)| sql).unwrap_or_default(),
         false => format!("SELECT 1{filter}"),
     };
@@ -231,6 +243,7 @@ mod tests {
             locks: Vec::new(),
             inserts: [None; 3],
             answer: None,
+            checks_transaction: false,
         }
     }
 

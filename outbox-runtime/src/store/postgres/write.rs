@@ -26,8 +26,8 @@ use super::events::{bind_events, bind_scheduled};
 use crate::store::commit::row_write::{lock_key, lock_order};
 use crate::store::commit::write::SEVERAL_ROWS;
 use crate::store::{
-    AnswerRow, Change, CombinedWrite, Error, RowWrite, SqlResult, Table, TypedDriver, TypedStore,
-    WriteBatch, WriteStore, key_taken,
+    AnswerRow, CONTINUING, Change, CombinedWrite, Error, RowWrite, SqlResult, Table,
+    TransactionStore, TypedDriver, TypedStore, WriteBatch, WriteStore, key_taken,
 };
 
 /// Marks the error that the statement raises on purpose if a business key is a duplicate.
@@ -71,9 +71,25 @@ impl WriteStore for Postgres {
             let range = next_statement(&batch.rows, start);
             start = range.end;
             let rows = batch.rows.get(range).unwrap_or_default();
-            let sql = statement(store, rows, std::mem::take(&mut locks), inserts, answer);
+            let checks = std::mem::take(&mut batch.checks_transaction);
+            let sql = statement(
+                store,
+                rows,
+                std::mem::take(&mut locks),
+                inserts,
+                answer,
+                checks,
+            );
             let query = sqlx::query_with(AssertSqlSafe(sql), arguments);
             match (query.execute(&mut *connection).await, rows) {
+                // The transaction has ended, or has only read so far. The events are written again if it is open.
+                (Ok(done), _) if checks && done.rows_affected() == 0 => {
+                    let checked = Self::check_transaction(connection).await;
+                    checked.map_err(Error::database(CONTINUING))?;
+                }
+                (Err(error), _) if checks && is_aborted(&error) => {
+                    return Err(Error::database(CONTINUING)(error));
+                }
                 (Ok(done), [row]) if done.rows_affected() == 0 => return Err(row.refused()),
                 (Ok(_), _) if is_last => return Ok(()),
                 (Ok(_), _) => {}
@@ -118,6 +134,12 @@ impl WriteStore for Postgres {
         let query = with_sequence(table, &select).bind(count);
         query.fetch_all(connection).await
     }
+}
+
+/// Whether an earlier statement of the transaction has failed.
+fn is_aborted(error: &sqlx::Error) -> bool {
+    let code = error.as_database_error().and_then(|error| error.code());
+    code.as_deref() == Some("25P02")
 }
 
 /// The indexes of the writes in the statement that begins at `start`.

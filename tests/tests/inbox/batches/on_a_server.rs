@@ -29,6 +29,18 @@ async fn all_rows(events: &[Envelope<Paid>], uow: &mut UnitOfWork<'_, Postgres>)
     Ok(())
 }
 
+/// Raises an event after its own SQL, which ends or fails the transaction for a negative amount.
+#[idempotent_handler(consumer = "batch.raising", key = "{message_id}")]
+async fn raising(event: Envelope<Paid>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+    let sql = match event.cents {
+        -1 => "ROLLBACK",
+        -2 => "SELECT 1 / 0",
+        _ => "UPDATE rows SET n = n + 1 WHERE id = 0",
+    };
+    let _ = sqlx::query(sql).execute(uow.connection().await?).await;
+    uow.raise(outbox_tests::bank::BellRang { times: 1 })
+}
+
 /// Takes no notice of a statement that fails.
 #[idempotent_handler(consumer = "batch.careless", key = "{message_id}")]
 async fn careless(
@@ -123,6 +135,9 @@ async fn a_message_costs_few_round_trips_and_in_a_batch_only_its_own() {
         (1, "batch.rows", 3 * 100),
         // The UPDATE. There is a claim and a commit for fifty.
         (50, "batch.rows", 100),
+        // The claim, the UPDATE, the event with the check of the transaction, the commit.
+        (1, "batch.raising", 4 * 100),
+        (50, "batch.raising", 2 * 100),
         // A claim, an UPDATE and a commit for fifty.
         (50, "batch.all-rows", 3 * 2),
         // The claim, the load, the write with its event, the commit.
@@ -145,21 +160,37 @@ async fn a_message_costs_few_round_trips_and_in_a_batch_only_its_own() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
 async fn a_swallowed_failure_rolls_back_the_batch_and_parks_one() {
-    costs_its_own_message_only("batch.careless").await;
+    costs_its_own_message_only("batch.careless", -1).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
 async fn a_handler_that_rolls_back_to_a_savepoint_affects_no_other_message() {
-    costs_its_own_message_only("batch.savepoint").await;
+    costs_its_own_message_only("batch.savepoint", -1).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
+async fn no_event_is_stored_after_a_handler_has_ended_or_failed_its_transaction() {
+    for cents in [-1, -2] {
+        let fixture = costs_its_own_message_only("batch.raising", cents).await;
+        assert_eq!(fixture.events().await, 19);
+        let causes = fixture
+            .texts("SELECT cause FROM outbox_parked_attempt")
+            .await;
+        assert!(
+            causes[0].contains("has ended or in which a statement has failed"),
+            "{causes:?}"
+        );
+    }
 }
 
 /// One of twenty messages breaks the transaction, and says that it went well.
-async fn costs_its_own_message_only(consumer: &'static str) {
+async fn costs_its_own_message_only(consumer: &'static str, cents: i64) -> Fixture<Postgres> {
     let fixture = postgres().await;
     open_rows(&fixture).await;
     let ledger = Ledger::default();
-    let messages = about((0..20).map(|n| if n == 11 { -1 } else { n }));
+    let messages = about((0..20).map(|n| if n == 11 { cents } else { n }));
     let options = batches(20).retry(RetryPolicy::new().max_attempts(1));
     let consumers: &'static [&'static str] = vec![consumer].leak();
     let (subscriber, running) = ledger.consume(&fixture, options, consumers);
@@ -171,6 +202,7 @@ async fn costs_its_own_message_only(consumer: &'static str) {
     assert!(counts.batches_rolled_back >= 1, "{counts:?}");
     assert_eq!(sum(&fixture).await, 19);
     assert_eq!(crate::support::inbox(&fixture).await, 19);
+    fixture
 }
 
 /// Two instances whose batches take the same rows in opposite orders.

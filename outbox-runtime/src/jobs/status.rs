@@ -3,7 +3,7 @@
 use std::fmt;
 use std::time::Duration;
 
-use serde::de::value::StrDeserializer;
+use serde::de::value::{Error as NameError, StrDeserializer};
 use serde::{Deserialize, Serialize};
 
 use super::JobHandle;
@@ -121,8 +121,8 @@ pub(super) async fn read_jobs(
     let jobs = keys.into_iter().zip(rows).map(|((name, message), row)| {
         let event = events.get(&message.id);
         let state = match (&row.state, event) {
-            (Some(state), _) => JobState::deserialize(StrDeserializer::new(state))
-                .unwrap_or_else(|_: serde::de::value::Error| JobState::Unknown),
+            (Some(state), _) => JobState::deserialize(StrDeserializer::<NameError>::new(state))
+                .unwrap_or(JobState::Unknown),
             (None, Some(Some(due_in))) if !due_in.is_zero() => JobState::Scheduled,
             (None, Some(_)) => JobState::Waiting,
             (None, None) => JobState::Unknown,

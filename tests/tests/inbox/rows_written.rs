@@ -53,10 +53,11 @@ impl<'f> Writes<'f> {
         rows.into_iter().collect()
     }
 
-    /// What was written since the last call, without leases, which are renewed by time, and the database's identity,
+    /// What was written since the last call, without leases, which are renewed by time, the handlers of each lease, and the database's identity,
     /// which a task stores once.
     async fn take_without_leases(&self) -> BTreeMap<String, i64> {
         let mut writes = self.take().await;
+        writes.remove("insert inbox_handler");
         writes
             .retain(|what, _| !what.ends_with(" outbox_lease") && what != "insert outbox_incident");
         writes

@@ -110,7 +110,7 @@ async fn a_handle_is_that_of_the_last_event_for_its_consumer<DB: TestDatabase>(
     let now = uow.job_for("job.plain").unwrap();
     uow.raise(Failed {}).unwrap();
     assert_eq!(uow.job_for("job.plain").unwrap(), now);
-    assert!(error(uow.job_for("job.plian")).contains("check the name"));
+    assert!(error(uow.job_for("job.other")).contains("check the name"));
     uow.raise_after(Wanted { number: 2, step }, HOUR).unwrap();
     let later = uow.job_for("job.plain").unwrap();
     // This writes the scheduled event, but not the first one.

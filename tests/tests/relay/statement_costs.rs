@@ -9,9 +9,12 @@ use sqlx::postgres::PgPoolOptions;
 
 use crate::statement_files::postgres_statements;
 
-/// Parts of statements that the runtime completes, and blocks that have no plan.
-const INCOMPLETE: [&str; 13] = [
+/// Parts of statements that the runtime completes, blocks that have no plan, and statements for one row that leave out
+/// arguments of their file.
+const INCOMPLETE: [&str; 15] = [
     "backlogs_prepare",
+    "cancel_call",
+    "cancel_finish",
     "combined_rows",
     "count_rows",
     "parked_errors",
@@ -30,8 +33,10 @@ const MAX_COST: f64 = 100_000.0;
 
 /// Each statement with a name. A file can have several.
 fn statements() -> Vec<(String, String)> {
-    let mut all = Vec::new();
+    let (mut all, mut files) = (Vec::new(), postgres_statements().into_iter());
+    let (_, kept) = files.find(|(name, _)| name == "cancel_kept").unwrap();
     for (name, text) in postgres_statements() {
+        let text = text.replace("{rows}", &kept);
         // A new database lacks the tables of format 1.
         if !INCOMPLETE.contains(&name.as_str()) && name != "format_1_leases" {
             let parts = text.split(";\n").enumerate();

@@ -142,7 +142,7 @@ async fn another_tool_can_run_the_upgrade<DB: TestDatabase>() {
     let versions: Vec<_> = missing.iter().map(|one| one.version).collect();
     assert_eq!(
         versions,
-        [8, 9, 11, 12, 13, 14, 15, 16, 17, 18, 19, 21, 22, 23]
+        [8, 9, 11, 12, 13, 14, 15, 16, 17, 18, 19, 21, 22, 23, 24]
     );
     for migration in &missing {
         fixture.run_sql(&migration.sql).await;

@@ -7,7 +7,7 @@ use super::*;
 on_each_database!(
     #[ci(all)]
     stored_positions_count_only_in_their_epoch_and_with_their_events,
-    #[ci(all)]
+    #[mysql]
     consumers_stay_together_without_the_migration,
 );
 

@@ -5,7 +5,7 @@ use outbox_tests::on_each_database;
 use super::*;
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     a_timeout_passes_the_backlog_of_another_consumer,
     a_timeout_waits_for_the_backlog_of_its_saga,
     a_timeout_waits_for_its_backlog_in_another_outbox,

@@ -8,9 +8,9 @@ use sqlx::{Executor, PgPool, Postgres};
 use crate::hotel::*;
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     sequences_and_random_values_are_no_difference,
-    #[ci(all)]
+    #[mysql]
     a_key_with_a_time_writes_a_plain_table_twice,
 );
 

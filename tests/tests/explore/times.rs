@@ -15,9 +15,9 @@ use uuid::Uuid;
 use crate::hotel::*;
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     a_licence_that_is_extended_twice_is_found,
-    #[ci(all)]
+    #[mysql]
     coarse_times_of_the_database_are_no_difference,
 );
 

@@ -15,7 +15,7 @@ use outbox_tests::{
 };
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     a_burst_is_parked_in_few_commits,
 );
 

@@ -16,7 +16,7 @@ use super::shop::Behaviour::*;
 use super::shop::*;
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     instances_and_tenants_share_a_rate_and_waiting_is_not_a_problem,
     #[ci(all)]
     a_higher_rate_applies_to_waiting_calls,

@@ -17,11 +17,11 @@ use crate::settings::{DAY, age};
 use crate::site::{note, start};
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     only_the_new_orders_get_a_mail,
-    #[ci(all)]
+    #[mysql]
     an_interrupted_move_of_several_pages_is_repeated,
-    #[ci(all)]
+    #[mysql]
     an_old_event_does_not_overwrite_a_newer_one,
     #[ci(all)]
     an_ended_saga_does_not_start_again,

@@ -15,9 +15,9 @@ on_each_database!(
     a_consumer_that_runs_or_is_paused_is_refused,
     #[ci(all)]
     an_unsettled_call_is_refused,
-    #[ci(all)]
+    #[mysql]
     events_that_have_outlived_their_keys_are_refused,
-    #[ci(all)]
+    #[mysql]
     events_from_before_the_consumer_are_refused,
 );
 

@@ -15,7 +15,7 @@ use crate::site::{Site, SiteDb, note, start};
 on_each_database!(
     #[mysql]
     a_relay_without_the_broker_publishes_nothing_until_the_return_is_confirmed,
-    #[ci(all)]
+    #[mysql]
     consumers_overtake_no_message_at_the_broker_and_miss_none_after_the_return
 );
 

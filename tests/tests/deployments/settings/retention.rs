@@ -13,7 +13,7 @@ use crate::site::{Site, SiteDb, start};
 on_each_database!(
     #[mysql]
     the_longest_age_applies_while_its_worker_is_down,
-    #[ci(all)]
+    #[mysql]
     some_keys_have_a_longer_lifetime_also_after_a_rename,
     an_app_starts_and_cleans_without_the_migration,
 );

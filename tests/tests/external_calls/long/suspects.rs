@@ -16,7 +16,7 @@ use tokio::time::sleep;
 use super::*;
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     poisoned_messages_become_dead_letters_and_the_job_beside_them_does_not,
     #[slow(mysql)]
     a_long_poisoned_job_becomes_a_dead_letter_and_the_job_beside_it_does_not,

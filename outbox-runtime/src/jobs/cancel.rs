@@ -43,8 +43,10 @@ pub enum CancelOutcome {
 impl<DB: Backend> UnitOfWork<'_, DB> {
     /// Cancels a job for its consumer. Other consumers still get the event. The [module](crate::jobs) has an example.
     ///
-    /// The cancellation takes effect when this unit of work is committed, so commit soon: until then, a worker that reaches the
-    /// job waits. It does not wait for a running handler, except on SQLite. Cancelling again gives the same answer.
+    /// The cancellation takes effect when the transaction commits: that of this unit of work, or your own if it has joined one.
+    /// Commit soon, because a worker that reaches the job waits until then. Cancelling again gives the same answer.
+    ///
+    /// If the job's handler is running, the answer takes up to a second. On SQLite, it waits until that handler has ended.
     ///
     /// # Errors
     /// [`Error::CancelRefused`], after which the unit of work can continue:

@@ -22,7 +22,7 @@ use crate::store::{Error, LogRead, LogRequest, LogRow, ShardSet, Signal};
 /// Maximum pause while an id is missing. Its transaction may end at any time, and writers in other
 /// languages may send no notification.
 const GAP_PAUSE: Duration = Duration::from_millis(100);
-/// The number of unfinished messages from which a new one would have to wait anyway.
+/// A reader with this number of unfinished messages is busy. A new message would wait anyway, so it need not be read at once.
 const BUSY: usize = 32;
 /// Minimum time between two rounds of a busy reader. Each handler that raises an event signals it, and would otherwise cause
 /// a read.

@@ -17,7 +17,7 @@ const MAX_IDLE: Duration = Duration::from_millis(50);
 /// hooks and lifetimes apply.
 const MAX_KEPT: Duration = Duration::from_secs(1);
 
-/// It keeps a connection only if the pool has another one for other tasks.
+/// Holds at most one connection between two statements. It keeps one only if the pool has another one for other tasks.
 #[derive(Debug)]
 pub(crate) struct KeptConnection {
     service: Service,
@@ -25,7 +25,7 @@ pub(crate) struct KeptConnection {
     kept: Arc<Mutex<Option<(Lent, Instant)>>>,
 }
 
-/// Dropping it returns the connection to the pool.
+/// A connection that is in use, and can be kept afterwards. Dropping it returns the connection to the pool.
 #[derive(Debug)]
 pub(crate) struct Lent {
     pub(crate) connection: Connection,
@@ -54,7 +54,7 @@ impl KeptConnection {
         Ok(Lent { connection, since })
     }
 
-    /// For a statement whose failure has another way, because it is not repeated on a checked connection.
+    /// The kept connection, or one from the pool. A kept one can be broken, so the caller needs a fallback if its statement fails.
     pub(crate) async fn take_or_acquire(&self) -> Result<Lent, Error> {
         match self.take() {
             Some(lent) if !self.service.pool_state.is_suspect() => Ok(lent),
@@ -62,7 +62,7 @@ impl KeptConnection {
         }
     }
 
-    /// Call it after a statement has succeeded.
+    /// Keeps the connection for the next statement. Call it only after a statement has succeeded.
     pub(crate) fn keep(&self, lent: Lent) {
         let store = &self.service.store;
         // Without a server, there are no round trips to save.

@@ -280,7 +280,8 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     pub(super) async fn write_batch(&mut self, mut batch: WriteBatch<DB>) -> Result<(), Error> {
         (batch.is_joined, batch.generated) = (self.is_joined, self.generated.clone());
         self.outbox.inner.limits.check(&batch)?;
-        // The statement can only tell if the transaction has written, as that of a handler has.
+        // The statement can confirm that its transaction is open only if that has already written a row. The transaction of a
+        // handler has written its inbox row.
         let checks = self.needs_check && self.handled.is_some() && batch.can_check();
         batch.checks_transaction = checks;
         if !checks {

@@ -14,7 +14,7 @@ pub(in crate::commands) fn summary(causes: &[FinalCause]) -> String {
     )
 }
 
-/// Writes up to `limit` causes, or nothing if there are none.
+/// Writes up to `limit` causes. An empty list adds no text.
 pub(in crate::commands) fn write(
     causes: &[FinalCause],
     limit: usize,

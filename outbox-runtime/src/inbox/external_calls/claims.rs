@@ -125,7 +125,7 @@ impl Claims {
                 }
                 None => continue,
             };
-            // A locked claim keeps its end.
+            // `Some(false)` means that another transaction has locked the call. Its claim is not renewed, and not lost either.
             for (ends, kept) in due.1.iter().zip(kept).filter(|one| one.1 != Some(false)) {
                 ends.send_replace(kept.map(|_| self.end_after(start)));
             }

@@ -20,7 +20,7 @@ pub struct Timers {
     /// How long the renewed claim of a call with `repeat` is valid. Default: 25 s.
     pub call_claim: Duration,
     /// How long a delivered message waits for its external call before it is parked, and how long a call waits for the
-    /// earlier handlers of its event. Default: 1 s.
+    /// earlier handlers of its event, or for the answer whose slot it has. Default: 1 s.
     pub call_hold: Duration,
     /// The time for which events must wait before a consumer with a backlog reads on its own. It returns after 20 times
     /// this at the earliest. Default: 500 ms.

@@ -156,9 +156,10 @@ pub use upkeep::retention::{RemovalRequest, RemovalResult, RetentionStore, Reten
 pub(crate) use upkeep::settings::{BrokerKind, RetentionRow};
 #[cfg(feature = "testing")]
 pub use upkeep::testing::PendingEvent;
+pub(crate) use workflows::calls::ClaimState;
 pub use workflows::calls::{CallRow, CallState};
 pub(crate) use workflows::calls::{first_call_key, next_call_key};
-pub use workflows::new_calls::{NewAnswer, NewCall};
+pub use workflows::new_calls::{NewAnswer, NewCall, NewStep};
 pub(crate) use workflows::rates::RateRequest;
 pub(crate) use workflows::recurring::{Advance, OVERDUE_AFTER, RecurringRow};
 #[cfg(feature = "recurring")]

@@ -162,6 +162,31 @@ async fn a_mail_commits_its_claim_and_then_its_answer_with_its_key() {
     assert_eq!((post.count(), fixture.number(PARKED).await), (1, 0));
 }
 
+/// Records for each claim its transaction, and how many calls are running at its commit.
+const WATCH_CLAIMS: &str = "CREATE TABLE claims (made_in xid, running bigint);
+    CREATE FUNCTION watch() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+        INSERT INTO claims SELECT pg_current_xact_id()::xid, count(*) FROM inbox_call WHERE state = 'running';
+        RETURN NULL;
+    END $$;
+    CREATE CONSTRAINT TRIGGER watched AFTER INSERT ON inbox_call INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION watch()";
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_backlog_has_at_most_concurrency_claims_and_shares_commits_with_answers() {
+    let (fixture, post) = (postgres().await, Arc::<Post>::default());
+    fixture.run_sql(WATCH_CLAIMS).await;
+    let gate = post.gate.write().await;
+    let _app = start(&fixture, &["post.mail"], &post).await;
+    commit(&fixture, (0..200).map(|number| (number, number, ""))).await;
+    eventually!(post.count() == 16);
+    drop(gate);
+    fixture.wait_for(HANDLED, 200).await;
+    let most = fixture.number("SELECT max(running) FROM claims").await;
+    assert_eq!((most, post.count()), (16, 200));
+    let with_answers = "SELECT count(*) FROM claims WHERE made_in IN (SELECT xmin FROM inbox_call)";
+    assert_ne!(fixture.number(with_answers).await, 0);
+}
+
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn a_request_that_hangs_delays_no_other_consumer_and_no_position() {

@@ -1,4 +1,6 @@
-//! On PostgreSQL, each step of a call is one statement, which waiting calls share.
+//! On PostgreSQL, the steps of waiting calls share one statement.
+
+use std::time::Duration;
 
 use outbox_runtime::testing::TestApp;
 use outbox_test_support::eventually;
@@ -64,12 +66,11 @@ async fn answers_that_wait_share_a_commit() {
     // `handle_all` locks the lanes of running calls, and the answer of a locked lane commits alone.
     fixture.wait_for(HANDLED, 20).await;
     assert_eq!(receipts(&app).await.len(), 20);
-    // The first answer waits for no other.
     let commits = "SELECT count(DISTINCT xmin::text) FROM inbox_call";
-    assert_eq!(
-        (fixture.number(commits).await, provider.counts()),
-        (2, (20, 20))
-    );
+    // In each of the two queues, the first statement can start before the last answer arrives.
+    let commits = fixture.number(commits).await;
+    assert!((2..=4).contains(&commits), "{commits}");
+    assert_eq!(provider.counts(), (20, 20));
 }
 
 #[tokio::test]
@@ -105,4 +106,39 @@ async fn an_answer_that_the_database_refuses_repeats_no_request() {
         .await;
     assert_eq!(receipts(&app).await.len(), 20);
     assert_eq!(provider.counts(), (20, 20));
+}
+
+/// With `concurrency = 1`, a second claim would leave two results unknown after a crash.
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_slot_passes_on_only_with_a_stored_answer() {
+    // The statement leaves out a locked call, and fails for a refused one.
+    for is_locked in [true, false] {
+        let (fixture, provider) = (postgres().await, Provider::default());
+        let gate = provider.gate.write().await;
+        let app = start(&fixture, &["repeat"], &provider).await;
+        eventually!(provider.counts() == (1, 1));
+        for order in 2..=3 {
+            app.deliver(&wanted(order)).await.unwrap();
+        }
+        fixture.wait_for(LANES, 3).await;
+        let mut other = fixture.pool.begin().await.unwrap();
+        if is_locked {
+            let lock = sqlx::query("SELECT FROM inbox_call FOR UPDATE");
+            lock.execute(&mut *other).await.unwrap();
+        } else {
+            let refuse = "ALTER TABLE inbox_call ADD CONSTRAINT refused CHECK (answer IS NULL)";
+            fixture.run_sql(refuse).await;
+        }
+        drop(gate);
+        // The next call waits for a second, and then gives the slot back.
+        tokio::time::sleep(Duration::from_millis(1_300)).await;
+        let calls = fixture.number("SELECT count(*) FROM inbox_call").await;
+        assert_eq!((calls, provider.counts()), (1, (1, 1)));
+        other.rollback().await.unwrap();
+        let allow = "ALTER TABLE inbox_call DROP CONSTRAINT IF EXISTS refused";
+        fixture.run_sql(allow).await;
+        assert_eq!(receipts(&app).await.len(), 3);
+        assert_eq!(provider.counts(), (3, 3));
+    }
 }

@@ -96,6 +96,32 @@ async fn an_event_in_an_own_transaction_notifies_before_the_commit() {
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
+async fn own_transactions_notify_at_most_ten_times_a_second() {
+    let fixture = postgres().await;
+    let channel = "SELECT 'outbox_' || 'outbox_message'::regclass::oid::text";
+    let channel = &fixture.texts(channel).await[0];
+    let mut listener = PgListener::connect(&fixture.url).await.unwrap();
+    listener.listen(channel).await.unwrap();
+    let (mut transaction, start) = (fixture.pool.begin().await.unwrap(), Instant::now());
+    for times in 0..30 {
+        let (context, event) = (MessageContext::new(), BellRang { times });
+        let raise = fixture.outbox.raise_in(&mut transaction, context, event);
+        raise.await.unwrap();
+        tokio::time::sleep(Duration::from_millis(10)).await;
+    }
+    let allowed = 1 + start.elapsed().as_millis() / 100;
+    let first = tokio::time::timeout(PATIENCE, listener.recv()).await;
+    assert_eq!(first.unwrap().unwrap().payload(), "events");
+    fixture.run_sql(&format!("NOTIFY {channel}, 'end'")).await;
+    let mut signals = 1;
+    while listener.recv().await.unwrap().payload() != "end" {
+        signals += 1;
+    }
+    assert!(signals <= allowed, "{signals} of {allowed}");
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn an_outbox_that_does_not_notify_is_polled() {
     let fixture = postgres().await;
     let publisher = RecordingPublisher::new();

@@ -16,6 +16,7 @@ use std::collections::BTreeMap;
 use std::pin::pin;
 use std::sync::Arc;
 
+use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::{sleep_until, timeout};
 use tracing::debug;
 
@@ -256,6 +257,12 @@ impl Ticket<'_> {
     /// Lets the next message run while this one waits for a shared commit. A pause still waits for the message.
     pub(crate) fn free_slot(&mut self) {
         (self.slot, self.permit) = (None, None);
+    }
+
+    /// Returns its slot, which stays in use until the result is dropped. The message may not run.
+    pub(crate) fn give_up_slot(&mut self) -> Option<OwnedSemaphorePermit> {
+        self.pass = None;
+        self.slot.take()?.permit.take()
     }
 
     /// Frees the rest, before the message is admitted again. Its guard is not watched.

@@ -23,7 +23,7 @@ use crate::error::error_text;
 use crate::handler::CallRegistration;
 use crate::inbox::context::Context;
 use crate::lock::lock;
-use crate::store::{Begin, CallRow, Error, Role, Session, SqlResult};
+use crate::store::{Begin, CallRow, ClaimState, Error, Role, Session, SqlResult};
 
 const RENEWING: &str = "renewing the claims of external calls";
 const RELEASING: &str = "releasing the external calls that the shutdown has cancelled";
@@ -121,13 +121,16 @@ impl Claims {
                 Some(kept) => kept,
                 // A job can hold the only write lock. Without another instance, nobody can take its claim.
                 None if service.database.has_single_writer && self.is_alone().await => {
-                    vec![Some(true); due.0.len()]
+                    vec![ClaimState::Renewed; due.0.len()]
                 }
                 None => continue,
             };
-            // `Some(false)` means that another transaction has locked the call. Its claim is not renewed, and not lost either.
-            for (ends, kept) in due.1.iter().zip(kept).filter(|one| one.1 != Some(false)) {
-                ends.send_replace(kept.map(|_| self.end_after(start)));
+            for (ends, state) in due.1.iter().zip(kept) {
+                match state {
+                    ClaimState::Renewed => _ = ends.send_replace(Some(self.end_after(start))),
+                    ClaimState::Ended => _ = ends.send_replace(None),
+                    ClaimState::Locked => {}
+                }
             }
         }
     }
@@ -162,13 +165,13 @@ impl Claims {
         renewed_at + self.duration / 5 * 4
     }
 
-    /// Lets claims end after `lease`. Returns the results of `renew_call`, or `None` after an error.
+    /// Lets claims end after `lease`. Returns `None` after an error.
     async fn store(
         &self,
         doing: &'static str,
         claims: &[CallRow],
         lease: Duration,
-    ) -> Option<Vec<Option<bool>>> {
+    ) -> Option<Vec<ClaimState>> {
         let service = &self.context.service;
         let store = async {
             // The calls can hold all connections of the pool.
@@ -193,11 +196,7 @@ impl Claims {
             .ok()
     }
 
-    async fn store_apart(
-        &self,
-        claims: &[CallRow],
-        lease: Duration,
-    ) -> SqlResult<Vec<Option<bool>>> {
+    async fn store_apart(&self, claims: &[CallRow], lease: Duration) -> SqlResult<Vec<ClaimState>> {
         let store = self.context.store();
         let mut apart = store.acquire_apart().await?;
         apart.begin(store.begin_statement(Begin::Own)).await?;
@@ -210,7 +209,7 @@ impl Claims {
         connection: &mut dyn Session,
         claims: &[CallRow],
         lease: Duration,
-    ) -> SqlResult<Vec<Option<bool>>> {
+    ) -> SqlResult<Vec<ClaimState>> {
         let mut kept = Vec::with_capacity(claims.len());
         for claim in claims {
             kept.push(

@@ -65,7 +65,8 @@ pub(crate) enum Direct {
 pub(super) struct HeldDelivery<'a> {
     has_follower: Box<dyn Fn() -> bool + Send + Sync>,
     reply: oneshot::Sender<Direct>,
-    _room: SemaphorePermit<'a>,
+    /// Its share of the prefetch, until its request has an answer.
+    pub(super) room: Option<SemaphorePermit<'a>>,
 }
 
 impl HeldDelivery<'_> {
@@ -135,7 +136,7 @@ impl ExternalCalls {
         let waiting = self.wait_for_slot(&delivered, call);
         let admitted = delivered.withdrawn.run_until_cancelled(waiting).await?;
         let count_parked = |reason| self.count(call, reason);
-        let (ticket, room) = admitted.map_err(count_parked).ok()?;
+        let (mut ticket, room) = admitted.map_err(count_parked).ok()?;
         let taken = TakenMessage::untried(0, delivered.message);
         // The key is computed by code of the user.
         let guard = self.attempts.admission.crashes.begin_unwatched().await;
@@ -152,13 +153,13 @@ impl ExternalCalls {
             lane: taken.message.metadata.lane(),
             ..DueLane::default()
         };
-        let claimed = self.new_calls.claim(&lane, &pending, &self.claims).await;
+        let claimed = self.claim_new((&lane, &pending), &mut ticket, true).await;
         let claimed = claimed.ok_or(NOT_NEW).map_err(count_parked).ok()?;
         self.count(call, "direct");
         let delivery = HeldDelivery {
             has_follower: delivered.has_follower,
             reply: delivered.reply,
-            _room: room,
+            room: Some(room),
         };
         self.send(&lane, pending, claimed, ticket, Some(delivery))
             .await;

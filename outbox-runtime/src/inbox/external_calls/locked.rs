@@ -45,7 +45,7 @@ impl ExternalCalls {
             (row.state, row.lease) = (CallState::Running, self.claims.lease(call));
             row.attempts = row.attempts.saturating_add(1);
         }
-        // The change shows a concurrent `call_answer_new.sql` that the call has another message.
+        // The change shows a concurrent `call_steps_new.sql` that the call has another message.
         let is_joined =
             row.state == CallState::Running && self.context.service.database.has_atomic_operations;
         if is_claimed || is_joined {
@@ -80,6 +80,7 @@ impl ExternalCalls {
             row,
             was_unknown,
             claimed_at,
+            queue: 0,
         }))
     }
 

@@ -8,7 +8,8 @@
 //! | `way.rs` | chooses whether a delivered message makes its call directly, or is parked first |
 //! | `direct.rs` | the direct way, which `pipeline/` starts |
 //! | `steps.rs` | the parked way, which `retry/` starts, and the steps from the claim on, which both ways share |
-//! | `new_calls.rs`, `locked.rs` | the statements of these steps: shared ones for first requests, and transactions for all cases |
+//! | `new_calls.rs`, `locked.rs` | the statements of these steps: a shared one for first requests, and transactions for all cases |
+//! | `handover.rs` | lets the next call have a slot while an answer is being stored |
 //! | `request.rs` | runs the user's function |
 //! | `claims.rs` | renews and releases claims |
 //! | `rate/` | rate limits |
@@ -16,6 +17,7 @@
 
 mod claims;
 mod direct;
+mod handover;
 mod health;
 #[cfg(feature = "reqwest")]
 mod http_errors;

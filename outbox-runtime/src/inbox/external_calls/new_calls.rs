@@ -1,35 +1,48 @@
-//! The claim and the answer of a first request, in statements that many messages share.
+//! The claim and the answer of a first request, in a statement that many messages share.
 //!
 //! With a transaction for each step, a mail would cost four commits, and those limit the throughput. So on PostgreSQL, the
-//! messages that wait for the same step have one statement. That statement covers only the usual case, skips locked rows and
-//! runs no code of the user. A message that it leaves out takes the step in a transaction of its own (`locked.rs`).
+//! claims and answers that wait at the same moment have one statement. That statement covers only the usual case, skips locked
+//! rows and runs no code of the user. A message that it leaves out takes the step in a transaction of its own (`locked.rs`).
 
 use std::collections::BTreeSet;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use tokio::time::Instant;
 
 use super::claims::Claims;
-use super::request::{CLAIMING, ClaimedCall, PendingCall, STORING};
+use super::handover::Handover;
+use super::request::{ClaimedCall, PendingCall};
 use crate::inbox::combined_step::CombinedStep;
 use crate::inbox::context::Context;
 use crate::inbox::keys::KeyedMessage;
 use crate::service::{KeptConnection, Service};
-use crate::store::{CallRow, CallState, DueLane, Error, NewAnswer, NewCall, first_call_key};
+use crate::store::{
+    CallRow, CallState, DueLane, Error, NewAnswer, NewCall, NewStep, first_call_key,
+};
 
 /// Maximum time for which an empty lane waits for others.
 const REMOVAL_DELAY: Duration = Duration::from_millis(100);
 
+const STEPPING: &str = "claiming external calls and storing their answers";
 pub(crate) const REMOVING: &str = "removing a lane of parked messages";
 
 pub(crate) struct NewCalls {
     service: Service,
     group: String,
-    /// The claims and the answers of a backlog alternate, so they share it.
-    kept: KeptConnection,
-    claims: CombinedStep<NewCall, (i64, Instant)>,
-    answers: CombinedStep<NewAnswer, bool>,
+    /// With one queue, the database would idle while the requests of its last statement run. A slot stays in its queue, so
+    /// that an answer and the next claim meet in one statement.
+    queues: [Queue; 2],
+    /// Counts the claims without a handover, which take the queues in turn.
+    turns: AtomicUsize,
     removals: CombinedStep<DueLane, ()>,
+}
+
+/// The steps that wait for the same statement.
+struct Queue {
+    kept: KeptConnection,
+    /// Returns the id of a call, whether its message is finished, and when the statement began.
+    steps: CombinedStep<NewStep, (i64, bool, Instant)>,
 }
 
 impl NewCalls {
@@ -37,22 +50,25 @@ impl NewCalls {
         Self {
             service: context.service.clone(),
             group: context.handlers.group.clone(),
-            kept: KeptConnection::new(context.service.clone()),
-            claims: CombinedStep::new(),
-            answers: CombinedStep::new(),
+            queues: std::array::from_fn(|_| Queue {
+                kept: KeptConnection::new(context.service.clone()),
+                steps: CombinedStep::new(),
+            }),
+            turns: AtomicUsize::new(0),
             removals: CombinedStep::new(),
         }
     }
 
-    /// Adds and claims the call of a message, and commits.
+    /// Adds and claims the call of a message, and commits. The answer of a `handover` must commit with it or before.
     pub(super) async fn claim(
         &self,
         lane: &DueLane,
         pending: &PendingCall<'_>,
         claims: &Claims,
+        handover: Option<&Handover>,
     ) -> Option<ClaimedCall> {
         let (call, handler, taken) = (pending.call, pending.handler, pending.taken);
-        let (service, message_id) = (&self.service, taken.message.metadata.message_id.as_uuid());
+        let message_id = taken.message.metadata.message_id.as_uuid();
         let row = CallRow {
             id: 0,
             name: call.name.to_owned(),
@@ -73,39 +89,38 @@ impl NewCalls {
             event_type: handler.registration.event_type,
             former_key: KeyedMessage::new(handler, &taken.message, &row.idempotency_key)
                 .former_key(),
+            slot_of: handover.map(|one| one.call_id),
         };
-        let claim = |calls: Vec<_>| {
-            service.unless_lost(CLAIMING, async move {
-                let mut lent = self.kept.take_or_acquire().await?;
-                let claimed_at = Instant::now();
-                let ids = service.store.claim_new_calls(&mut *lent.connection, &calls);
-                let ids = ids.await.map_err(Error::database(CLAIMING))?.into_iter();
-                self.kept.finish(lent).await?;
-                Ok(ids.map(|(index, id)| (index, (id, claimed_at))).collect())
-            })
-        };
-        let (id, claimed_at) = self.claims.run(new, Duration::ZERO, claim).await?;
+        let in_turn = || self.turns.fetch_add(1, Ordering::Relaxed) % self.queues.len();
+        let queue = handover.map_or_else(in_turn, |one| one.queue);
+        let (id, _, claimed_at) = self.step(queue, NewStep::Claim(new.into())).await?;
         Some(ClaimedCall {
             row: CallRow { id, ..row },
             was_unknown: false,
             claimed_at,
+            queue,
         })
     }
 
     /// Stores an answer. If that is certainly done, returns whether its message is finished.
-    pub(super) async fn store_answer(&self, answer: NewAnswer) -> Option<bool> {
-        let service = &self.service;
-        let store = |answers: Vec<_>| {
-            service.unless_lost(STORING, async move {
-                let mut lent = self.kept.take_or_acquire().await?;
-                let stored = service
-                    .store
-                    .answer_new_calls(&mut *lent.connection, &answers);
-                let stored = stored.await.map_err(Error::database(STORING))?;
-                self.kept.finish(lent).await.map(|()| stored)
+    pub(super) async fn store_answer(&self, queue: usize, answer: NewAnswer) -> Option<bool> {
+        Some(self.step(queue, NewStep::Answer(answer)).await?.1)
+    }
+
+    async fn step(&self, queue: usize, step: NewStep) -> Option<(i64, bool, Instant)> {
+        let queue = self.queues.get(queue)?;
+        let run = |steps: Vec<_>| {
+            self.service.unless_lost(STEPPING, async move {
+                let mut lent = queue.kept.take_or_acquire().await?;
+                let (store, start) = (&self.service.store, Instant::now());
+                let made = store.step_new_calls(&mut *lent.connection, &steps).await;
+                let made = made.map_err(Error::database(STEPPING))?.into_iter();
+                queue.kept.finish(lent).await?;
+                let output = |(index, id, is_finished)| (index, (id, is_finished, start));
+                Ok(made.map(output).collect())
             })
         };
-        self.answers.run(answer, Duration::ZERO, store).await
+        queue.steps.run(step, Duration::ZERO, run).await
     }
 
     /// Removes a lane if it is empty. Returns whether it is certainly gone.

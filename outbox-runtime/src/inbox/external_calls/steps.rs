@@ -22,6 +22,7 @@ use tracing::Level;
 
 use super::claims::Claims;
 use super::direct::{Direct, DirectLimits, HeldDelivery};
+use super::handover::Handovers;
 use super::new_calls::NewCalls;
 use super::rate::RateLimits;
 use super::request::{CLAIMING, ClaimedCall, FailedRequest, PendingCall, STORING};
@@ -49,6 +50,7 @@ pub(crate) struct ExternalCalls {
     pub(super) attempts: Arc<Attempts>,
     pub(crate) new_calls: NewCalls,
     pub(super) claims: Arc<Claims>,
+    handovers: Handovers,
     pub(super) rates: RateLimits,
     pub(super) limits: DirectLimits,
 }
@@ -72,6 +74,7 @@ impl ExternalCalls {
             attempts: Arc::clone(attempts),
             new_calls: NewCalls::new(&attempts.context),
             claims: Arc::clone(claims),
+            handovers: Handovers::new(attempts.context.handlers.calls().map(|call| call.name)),
             rates: RateLimits::new(&attempts.context),
             limits: DirectLimits::new(&attempts.context),
         }
@@ -130,15 +133,16 @@ impl ExternalCalls {
         let (context, call, taken) = (&self.context, pending.call, pending.taken);
         let admission = &self.attempts.admission;
         let ticket = admission.admit(&lane.consumer, Some(call.name), work, None);
-        let Some(ticket) = ticket.await.filter(Ticket::may_run) else {
+        let Some(mut ticket) = ticket.await.filter(Ticket::may_run) else {
             return Ok(Sent::Failed);
         };
         let is_first = taken.call_id.is_none() && taken.attempts == 0;
-        let mut claimed = None;
-        if is_first && call.spacing.is_none() && context.service.database.has_atomic_operations {
-            claimed = self.new_calls.claim(lane, &pending, &self.claims).await;
-        }
-        if claimed.is_none() {
+        let is_shared =
+            is_first && call.spacing.is_none() && context.service.database.has_atomic_operations;
+        let mut claimed = self
+            .claim_new((lane, &pending), &mut ticket, is_shared)
+            .await;
+        if claimed.is_none() && ticket.may_run() {
             // With a stricter isolation level, two instances can conflict.
             let claim = retry(|| self.claim_call(lane, &pending));
             claimed = context.service.unless_lost(CLAIMING, claim).await?;
@@ -149,8 +153,28 @@ impl ExternalCalls {
         })
     }
 
-    /// Makes the request of a claimed call. Its ticket lasts until the result is stored, so a crash leaves at most the
-    /// call's `concurrency` results unknown.
+    /// Claims a call with the statement of `new_calls.rs` if `is_shared`. Returns `None` if it is not claimed. The caller can
+    /// then claim it in a transaction, unless the ticket has lost its slot.
+    pub(super) async fn claim_new(
+        &self,
+        (lane, pending): (&DueLane, &PendingCall<'_>),
+        ticket: &mut Ticket<'_>,
+        is_shared: bool,
+    ) -> Option<ClaimedCall> {
+        let claim = |handover| self.new_calls.claim(lane, pending, &self.claims, handover);
+        let handover = self.handovers.take(pending.call.name);
+        if let Some(handover) = &handover {
+            if is_shared && let Some(claimed) = claim(Some(handover)).await {
+                return Some(claimed);
+            }
+            let limit = self.context.options.timers.call_hold;
+            handover.wait(ticket, limit).await;
+        }
+        (is_shared && ticket.may_run()).then(|| claim(None))?.await
+    }
+
+    /// Makes the request of a claimed call. Its slot or its handover lasts until the result is stored, so a crash leaves
+    /// at most the call's `concurrency` results unknown.
     pub(super) async fn send<'a>(
         &'a self,
         lane: &DueLane,
@@ -208,15 +232,24 @@ impl ExternalCalls {
         if let (Err(_), None) = (&result, parked_id) {
             parked_id = self.park_claimed(&pending, &claimed).await;
         }
-        let mut sent = Sent::Failed;
-        if let Ok(lookup) = &result {
-            sent = self
-                .store_first_answer(&pending, &claimed, lookup, parked_id)
-                .await;
-        }
+        let is_shared = claimed.row.attempts == 1 && context.service.database.has_atomic_operations;
+        let mut handover = None;
+        let sent = match &result {
+            Ok(Lookup::Found(answer)) if is_shared => {
+                if let Some(delivery) = &mut delivery {
+                    delivery.room = None;
+                }
+                handover = self.handovers.offer(&claimed, &mut ticket);
+                self.store_first_answer(&pending, &claimed, answer, parked_id)
+                    .await
+            }
+            Ok(_) => Sent::Responded,
+            Err(_) => Sent::Failed,
+        };
         if matches!(sent, Sent::Failed | Sent::Responded) {
             Box::pin(self.store_result(lane, &pending, &claimed, &result, parked_id)).await;
         }
+        drop(handover);
         held.is_releasable = false;
         drop(held);
         if matches!(sent, Sent::Finished) {
@@ -280,18 +313,10 @@ impl ExternalCalls {
         &self,
         pending: &PendingCall<'_>,
         claimed: &ClaimedCall,
-        lookup: &Lookup<String>,
+        answer: &str,
         parked_id: Option<i64>,
     ) -> Sent {
-        let (row, context) = (&claimed.row, &self.context);
-        let (Lookup::Found(answer), 1, true) = (
-            lookup,
-            row.attempts,
-            context.service.database.has_atomic_operations,
-        ) else {
-            return Sent::Responded;
-        };
-        let registration = pending.handler.registration;
+        let (row, registration) = (&claimed.row, pending.handler.registration);
         // The row has the key of the first message that needed the call.
         let is_own = row.consumer == registration.consumer
             && row.idempotency_key == pending.idempotency_key
@@ -301,17 +326,17 @@ impl ExternalCalls {
                 .attempts
                 .prechecks
                 .are_needed(pending.handler, &pending.taken.message.metadata)
-            && !context.options.has_test_broker;
+            && !self.context.options.has_test_broker;
         let new = NewAnswer {
             call_id: row.id,
             key: row.key,
-            answer: answer.clone(),
+            answer: answer.to_owned(),
             finishes: registration.is_empty() && is_plain,
             parked_id,
         };
-        match self.new_calls.store_answer(new).await {
+        match self.new_calls.store_answer(claimed.queue, new).await {
             Some(true) => Sent::Finished,
-            Some(false) => Sent::Answered(answer.clone()),
+            Some(false) => Sent::Answered(answer.to_owned()),
             None => Sent::Responded,
         }
     }

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use tokio::sync::{Mutex, Notify, Semaphore, SemaphorePermit};
+use tokio::sync::{Mutex, Notify, OwnedSemaphorePermit, Semaphore};
 use tokio::time::timeout;
 
 use super::connections::Connections;
@@ -43,7 +43,7 @@ pub(crate) struct Slots {
     /// The number of slow handlers of this consumer, and of all consumers.
     slow: AtomicUsize,
     all_slow: Arc<AtomicUsize>,
-    slots: Option<Semaphore>,
+    slots: Option<Arc<Semaphore>>,
     slot_count: usize,
     stalled_after: Duration,
     /// The number of handlers that have ended.
@@ -58,7 +58,7 @@ pub(crate) struct Slots {
 /// The right to run a handler or a request.
 pub(crate) struct Slot<'a> {
     limit: &'a Slots,
-    permit: Option<SemaphorePermit<'a>>,
+    pub(crate) permit: Option<OwnedSemaphorePermit>,
 }
 
 impl AllSlots {
@@ -75,7 +75,7 @@ impl AllSlots {
             concurrency,
             slow: AtomicUsize::new(0),
             all_slow: Arc::clone(&all_slow),
-            slots: slots.map(|slots| Semaphore::new(slots.min(Semaphore::MAX_PERMITS))),
+            slots: slots.map(|slots| Arc::new(Semaphore::new(slots.min(Semaphore::MAX_PERMITS)))),
             slot_count: slots.unwrap_or(0),
             stalled_after,
             ended: AtomicUsize::new(0),
@@ -177,7 +177,7 @@ impl Slots {
     /// Returns a slot if one is free.
     pub(crate) fn try_slot(&self) -> Option<Slot<'_>> {
         match &self.slots {
-            Some(slots) => Some(self.slot(Some(slots.try_acquire().ok()?))),
+            Some(slots) => Some(self.slot(Some(Arc::clone(slots).try_acquire_owned().ok()?))),
             None => Some(self.slot(None)),
         }
     }
@@ -193,7 +193,7 @@ impl Slots {
         let Some(slots) = &self.slots else {
             return Some(self.slot(None));
         };
-        let mut acquired = pin!(slots.acquire());
+        let mut acquired = pin!(Arc::clone(slots).acquire_owned());
         while !self.is_stalled() {
             let before = self.ended.load(Ordering::SeqCst);
             if let Ok(permit) = timeout(self.stalled_after, acquired.as_mut()).await {
@@ -208,7 +208,7 @@ impl Slots {
         None
     }
 
-    fn slot<'a>(&'a self, permit: Option<SemaphorePermit<'a>>) -> Slot<'a> {
+    fn slot(&self, permit: Option<OwnedSemaphorePermit>) -> Slot<'_> {
         Slot {
             limit: self,
             permit,

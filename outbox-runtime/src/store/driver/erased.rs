@@ -15,11 +15,10 @@ use crate::domain::Shard;
 use crate::store::{
     Anchor, Applied, Backend, Begin, Capabilities, Dialect, DueEvent, DueLane, DueRequest, Error,
     FailedRetry, FindingRow, HealthReport, JournalEntry, LaneRequest, LogRead, LogRequest,
-    MessageToPark, Migration, MovedEvents, Names, NewAnswer, NewCall, NoteRow, OperatorAction,
-    ParkResult, PooledSession, RelayReport, RemovalRequest, RemovalResult, Renewal, Replication,
-    Reservation, ReserveResult, ServerState, Session, ShardLease, ShardSet, Signals, SqlResult,
-    Store, TakeResult, TakenMessage, TypedStore, UsedList, Writers, created_objects,
-    missing_migrations,
+    MessageToPark, Migration, MovedEvents, Names, NewStep, NoteRow, OperatorAction, ParkResult,
+    PooledSession, RelayReport, RemovalRequest, RemovalResult, Renewal, Replication, Reservation,
+    ReserveResult, ServerState, Session, ShardLease, ShardSet, Signals, SqlResult, Store,
+    TakeResult, TakenMessage, TypedStore, UsedList, Writers, created_objects, missing_migrations,
 };
 
 /// The pool and the store of an outbox. It is the only [`Driver`].
@@ -262,8 +261,7 @@ steps! { |connection, store|
     fn park_messages(all: &'a [MessageToPark<'a>]) -> SqlResult<Vec<ParkResult>>;
     fn due_lanes(request: LaneRequest<'a>) -> SqlResult<Vec<DueLane>>;
     fn take_message(consumer: &'a str, lane: &'a str) -> SqlResult<TakeResult>;
-    fn claim_new_calls(calls: &'a [NewCall]) -> SqlResult<Vec<(i64, i64)>>;
-    fn answer_new_calls(answers: &'a [NewAnswer]) -> SqlResult<Vec<(i64, bool)>>;
+    fn step_new_calls(steps: &'a [NewStep]) -> SqlResult<Vec<(i64, i64, bool)>>;
     fn record_failed_retries(failed: &'a [&'a FailedRetry]) -> SqlResult<usize>;
     fn wait_for_program(consumer: &'a str, lane: &'a str) -> SqlResult<()>
         = store.wait_for_program(connection, consumer, lane);

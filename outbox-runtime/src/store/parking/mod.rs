@@ -26,8 +26,8 @@ use self::requests::{
 };
 use self::summary::MAX_COUNTED;
 use super::{
-    Anchor, Dialect, NewAnswer, NewCall, ParkedSummary, Session, ShardLease, ShardSet, SqlResult,
-    Store, TypedStore, Value,
+    Anchor, Dialect, NewStep, ParkedSummary, Session, ShardLease, ShardSet, SqlResult, Store,
+    TypedStore, Value,
 };
 use crate::domain::Shard;
 
@@ -92,23 +92,13 @@ pub trait ParkingStore: Dialect {
         lane: &str,
     ) -> impl Future<Output = SqlResult<TakeResult>> + Send;
 
-    /// Adds and claims calls, and links their parked messages. Returns the index and the id of each one that it has claimed.
-    /// Only a database with atomic operations needs this and the next step.
-    fn claim_new_calls(
+    /// Stores answers and claims calls, and updates their parked messages. Returns for each step that it has made its index,
+    /// the id of its call, and whether it has finished its message. Only a database with atomic operations needs it.
+    fn step_new_calls(
         _connection: &mut Self::Connection,
         _store: &TypedStore<Self>,
-        _calls: &[NewCall],
-    ) -> impl Future<Output = SqlResult<Vec<(i64, i64)>>> + Send {
-        async { Ok(Vec::new()) }
-    }
-
-    /// Stores answers, and makes their parked messages due. Returns the index of each one that it has stored, and whether
-    /// it has finished its message.
-    fn answer_new_calls(
-        _connection: &mut Self::Connection,
-        _store: &TypedStore<Self>,
-        _answers: &[NewAnswer],
-    ) -> impl Future<Output = SqlResult<Vec<(i64, bool)>>> + Send {
+        _steps: &[NewStep],
+    ) -> impl Future<Output = SqlResult<Vec<(i64, i64, bool)>>> + Send {
         async { Ok(Vec::new()) }
     }
 

@@ -19,7 +19,7 @@ use crate::store::{
 statements! {
     /// The statements that the code in this folder runs, from its own `sql/` or that of a subject.
     pub(super) struct OwnStatements, include_own;
-    call_answer_new call_claim_new
+    call_steps_new
     inbox_new inbox_refusal inbox_reserve inbox_reserve_all insert_events insert_keyed_events insert_rescheduled
     insert_rescheduled_conflict insert_scheduled lease_renew log_backfill log_lock log_settings park_message
     parked_behind parked_discard parked_due_events parked_due_lanes parked_failed parked_lock parked_lock_lanes

@@ -10,9 +10,8 @@ use crate::store::driver::row::decode;
 use crate::store::parking::columns::{ParkedColumns, into_due, into_take_result};
 use crate::store::parking::{ATTEMPTS_KEPT, lane_rows};
 use crate::store::{
-    Anchor, DueEvent, DueLane, DueRequest, FailedRetry, LaneRequest, MessageToPark, NewAnswer,
-    NewCall, ParkResult, ParkedFailure, ParkingStore, ShardLease, SqlResult, TakeResult,
-    TypedStore, Value,
+    Anchor, DueEvent, DueLane, DueRequest, FailedRetry, LaneRequest, MessageToPark, NewStep,
+    ParkResult, ParkedFailure, ParkingStore, ShardLease, SqlResult, TakeResult, TypedStore, Value,
 };
 
 impl ParkingStore for Postgres {
@@ -161,47 +160,42 @@ impl ParkingStore for Postgres {
         }
     }
 
-    async fn claim_new_calls(
+    async fn step_new_calls(
         connection: &mut PgConnection,
         store: &TypedStore<Self>,
-        calls: &[NewCall],
-    ) -> SqlResult<Vec<(i64, i64)>> {
-        let rows = || calls.iter().map(|one| &one.row);
-        let query = store
-            .own
-            .sql
-            .call_claim_new
-            .bind(Value::integers(calls.iter().map(|one| one.parked_id)))
+        steps: &[NewStep],
+    ) -> SqlResult<Vec<(i64, i64, bool)>> {
+        let (mut answers, mut claims) = (Vec::new(), Vec::new());
+        for (place, step) in (0_i64..).zip(steps) {
+            match step {
+                NewStep::Answer(answer) => answers.push((place, answer)),
+                NewStep::Claim(call) => claims.push((place, call)),
+            }
+        }
+        let answered = || answers.iter().map(|one| one.1);
+        let calls = || claims.iter().map(|one| one.1);
+        let rows = || calls().map(|one| &one.row);
+        let query = (store.own.sql.call_steps_new)
+            .bind(Value::integers(answers.iter().map(|one| one.0)))
+            .bind(Value::integers(answered().map(|one| one.call_id)))
+            .bind(Value::Uuids(answered().map(|one| one.key).collect()))
+            .bind(Value::texts(answered().map(|one| &*one.answer)))
+            .bind(Value::Booleans(
+                answered().map(|one| one.finishes).collect(),
+            ))
+            .bind(Value::integers(answered().map(|one| one.parked_id)))
+            .bind(Value::integers(claims.iter().map(|one| one.0)))
+            .bind(Value::integers(calls().map(|one| one.parked_id)))
             .bind(Value::Uuids(rows().map(|row| row.message_id).collect()))
             .bind(Value::texts(rows().map(|row| &*row.name)))
             .bind(Value::texts(rows().map(|row| &*row.idempotency_key)))
-            .bind(Value::texts(
-                calls.iter().map(|one| one.former_key.as_deref()),
-            ))
+            .bind(Value::texts(calls().map(|one| one.former_key.as_deref())))
             .bind(Value::Uuids(rows().map(|row| row.key).collect()))
             .bind(Value::integers(rows().map(|row| delay_millis(row.lease))))
             .bind(Value::texts(rows().map(|row| &*row.consumer)))
-            .bind(Value::texts(calls.iter().map(|one| &*one.lane)))
-            .bind(Value::texts(calls.iter().map(|one| one.event_type)));
-        query.all(connection).await
-    }
-
-    async fn answer_new_calls(
-        connection: &mut PgConnection,
-        store: &TypedStore<Self>,
-        answers: &[NewAnswer],
-    ) -> SqlResult<Vec<(i64, bool)>> {
-        let query = store
-            .own
-            .sql
-            .call_answer_new
-            .bind(Value::integers(answers.iter().map(|one| one.call_id)))
-            .bind(Value::Uuids(answers.iter().map(|one| one.key).collect()))
-            .bind(Value::texts(answers.iter().map(|one| &*one.answer)))
-            .bind(Value::Booleans(
-                answers.iter().map(|one| one.finishes).collect(),
-            ))
-            .bind(Value::integers(answers.iter().map(|one| one.parked_id)));
+            .bind(Value::texts(calls().map(|one| &*one.lane)))
+            .bind(Value::texts(calls().map(|one| one.event_type)))
+            .bind(Value::integers(calls().map(|one| one.slot_of)));
         query.all(connection).await
     }
 

@@ -35,6 +35,16 @@ impl CallState {
     }
 }
 
+/// What has happened to a claim that was to be renewed.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum ClaimState {
+    Renewed,
+    /// Another transaction has locked the call. The claim is not renewed, and not lost either.
+    Locked,
+    /// The request must stop.
+    Ended,
+}
+
 /// A row of `inbox_call`, without the answer.
 #[derive(Debug, Clone)]
 pub struct CallRow {
@@ -164,17 +174,20 @@ impl Store {
         query.run(connection).await
     }
 
-    /// Lets a claim and the wait of its messages end after `lease`. Returns `None` if the request must stop, and
-    /// `false` if another transaction has locked the call.
+    /// Lets a claim and the wait of its messages end after `lease`.
     pub(crate) async fn renew_call(
         &self,
         connection: &mut dyn Session,
         call: &CallRow,
         lease: Duration,
-    ) -> SqlResult<Option<bool>> {
-        let query = self.sql.call_renew.bind(call.id);
-        let query = query.bind(call.attempts).bind(call.key);
-        query.bind(delay_millis(lease)).optional(connection).await
+    ) -> SqlResult<ClaimState> {
+        let query = self.sql.call_renew.bind(call.id).bind(call.attempts);
+        let query = query.bind(call.key).bind(delay_millis(lease));
+        Ok(match query.optional(connection).await? {
+            Some(true) => ClaimState::Renewed,
+            Some(false) => ClaimState::Locked,
+            None => ClaimState::Ended,
+        })
     }
 
     /// Deletes a locked call, unless a parked message needs it.

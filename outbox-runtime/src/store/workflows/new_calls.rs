@@ -1,9 +1,15 @@
-//! The arguments and results of the statements that the first requests of external calls share.
+//! The arguments of the statement that the first requests of external calls share.
 #![cfg_attr(not(feature = "sqlx-postgres"), allow(dead_code))]
 
 use uuid::Uuid;
 
 use crate::store::CallRow;
+
+/// What one message needs from the statement.
+pub enum NewStep {
+    Claim(Box<NewCall>),
+    Answer(NewAnswer),
+}
 
 /// A call to add and claim.
 pub struct NewCall {
@@ -15,6 +21,8 @@ pub struct NewCall {
     pub(crate) event_type: &'static str,
     /// The key under which another release may have handled the message.
     pub(crate) former_key: Option<String>,
+    /// The call whose slot it has taken over. It is claimed only if the answer of that call is stored.
+    pub(crate) slot_of: Option<i64>,
 }
 
 /// The answer to the first request of a call.

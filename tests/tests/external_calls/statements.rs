@@ -61,15 +61,15 @@ async fn answers_that_wait_share_a_commit() {
     lock.execute(&mut *other).await.unwrap();
     drop(gate);
     let waiting = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'relation'";
-    eventually!(fixture.number(waiting).await >= 2);
+    eventually!(fixture.number(waiting).await >= 1);
     other.rollback().await.unwrap();
     // `handle_all` locks the lanes of running calls, and the answer of a locked lane commits alone.
     fixture.wait_for(HANDLED, 20).await;
     assert_eq!(receipts(&app).await.len(), 20);
     let commits = "SELECT count(DISTINCT xmin::text) FROM inbox_call";
-    // In each of the two queues, the first statement can start before the last answer arrives.
+    // The first statement can start before the last answer arrives.
     let commits = fixture.number(commits).await;
-    assert!((2..=4).contains(&commits), "{commits}");
+    assert!((1..=2).contains(&commits), "{commits}");
     assert_eq!(provider.counts(), (20, 20));
 }
 

@@ -11,6 +11,7 @@
 //! | in memory | a suspect that runs alone after a crash, for some seconds | `admission/suspects.rs` |
 //! | in memory | a quick handler of its event, before its external call | `pipeline/dispatch/order.rs` |
 //! | in memory | a slot of its external call, and its request | `external_calls/way.rs` |
+//! | in memory | the stored answer of the call whose slot it has, for up to a second | `external_calls/handover.rs` |
 //! | in memory | the check of its key, or a commit that it shares | `sharing/` |
 //! | parked | an earlier parked message of its aggregate | `attempt/steps.rs` |
 //! | parked | its retry, another release, or an operator | `parking/decision.rs` |

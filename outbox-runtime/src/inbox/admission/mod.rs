@@ -46,7 +46,7 @@ pub(crate) struct Ticket<'a> {
     circuits: Option<&'a Arc<ReportedCircuits>>,
     call: Call,
     slot: Option<Slot<'a>>,
-    /// `None` if the message is parked.
+    /// `None` if the message must be parked.
     pass: Option<Pass<'a>>,
     /// The holder sets it before it runs code of the user.
     pub(crate) guard: Option<RunGuard>,
@@ -259,7 +259,7 @@ impl Ticket<'_> {
         (self.slot, self.permit) = (None, None);
     }
 
-    /// Returns its slot, which stays in use until the result is dropped. The message may not run.
+    /// Takes the slot out of the ticket. It stays in use until the result is dropped. The message may not run.
     pub(crate) fn give_up_slot(&mut self) -> Option<OwnedSemaphorePermit> {
         self.pass = None;
         self.slot.take()?.permit.take()

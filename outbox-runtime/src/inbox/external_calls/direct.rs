@@ -18,7 +18,7 @@ use tracing::debug;
 
 use super::request::{ClaimedCall, PendingCall};
 use super::steps::ExternalCalls;
-use super::way::{Facts, NOT_NEW, Slot, Way, choose};
+use super::way::{Facts, NO_SLOT, NOT_NEW, Slot, Way, choose};
 use crate::broker::audience::Audience;
 use crate::domain::{Message, Metadata};
 use crate::error::error_text;
@@ -154,7 +154,8 @@ impl ExternalCalls {
             ..DueLane::default()
         };
         let claimed = self.claim_new((&lane, &pending), &mut ticket, true).await;
-        let claimed = claimed.ok_or(NOT_NEW).map_err(count_parked).ok()?;
+        let reason = if ticket.may_run() { NOT_NEW } else { NO_SLOT };
+        let claimed = claimed.ok_or(reason).map_err(count_parked).ok()?;
         self.count(call, "direct");
         let delivery = HeldDelivery {
             has_follower: delivered.has_follower,

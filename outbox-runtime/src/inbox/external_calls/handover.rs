@@ -4,7 +4,8 @@
 //! would wait for two commits in a row: that answer, and the next claim. So a call frees its slot before, and leaves a
 //! *handover* instead. Each claim first takes a handover if there is one, and commits only with or after that answer.
 //!
-//! If an answer can't be stored, the message with its handover gives the slot back to it, and continues as a parked one.
+//! If that answer is not stored within a second, the next message continues as a parked one, and the slot stays in use until the
+//! answer is stored.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Mutex;
@@ -13,18 +14,15 @@ use std::time::Duration;
 use tokio::time::timeout;
 use tokio_util::sync::{CancellationToken, DropGuard};
 
-use super::request::ClaimedCall;
 use crate::inbox::admission::Ticket;
 use crate::lock::lock;
 
-/// The handovers that no claim has taken, by the name of the call. Each call adds at most one, and its claim has removed
-/// one, so the queues do not grow.
+/// The handovers that no claim has taken, by the name of the call. A call has at most `concurrency`.
 pub(super) struct Handovers(BTreeMap<&'static str, Mutex<VecDeque<Handover>>>);
 
-/// A call that has freed its slot before its answer is stored.
+/// A slot that a call has freed before its answer is stored.
 pub(super) struct Handover {
     pub(super) call_id: i64,
-    pub(super) queue: usize,
     stored: CancellationToken,
 }
 
@@ -36,16 +34,13 @@ impl Handovers {
     /// Frees the slot of an answered call. Drop the result once the answer is stored.
     pub(super) fn offer(
         &self,
-        claimed: &ClaimedCall,
+        call: &str,
+        call_id: i64,
         ticket: &mut Ticket<'_>,
     ) -> Option<DropGuard> {
         let stored = CancellationToken::new();
         let guard = stored.clone().drop_guard();
-        lock(self.0.get(&*claimed.row.name)?).push_back(Handover {
-            call_id: claimed.row.id,
-            queue: claimed.queue,
-            stored,
-        });
+        lock(self.0.get(call)?).push_back(Handover { call_id, stored });
         ticket.free_slot();
         Some(guard)
     }
@@ -58,9 +53,16 @@ impl Handovers {
 }
 
 impl Handover {
-    /// Waits until the answer is stored. After `limit`, the ticket's slot waits alone, and the ticket may not run.
-    pub(super) async fn wait(&self, ticket: &mut Ticket<'_>, limit: Duration) {
-        if timeout(limit, self.stored.cancelled()).await.is_err() {
+    /// Waits until the answer is stored. After `limit` or the `stop`, a task holds the slot until then, and the ticket
+    /// may not run.
+    pub(super) async fn wait(
+        &self,
+        ticket: &mut Ticket<'_>,
+        limit: Duration,
+        stop: &CancellationToken,
+    ) {
+        let stored = stop.run_until_cancelled(timeout(limit, self.stored.cancelled()));
+        if !matches!(stored.await, Some(Ok(()))) {
             let (slot, stored) = (ticket.give_up_slot(), self.stored.clone());
             tokio::spawn(async move {
                 stored.cancelled().await;

@@ -1,8 +1,8 @@
 //! The claim and the result of an external call, in transactions that lock its row.
 //!
 //! Much can happen to a call between two requests: its claim expires, an operator settles it, or a late answer arrives. A
-//! single statement can't decide all of these cases. So each step locks the row, and decides in Rust. `new_calls.rs` has the
-//! faster statements for the usual case.
+//! single statement can't decide all of these cases. So each step locks the row, and decides in Rust. `new_calls.rs` has
+//! a faster statement for the usual case.
 
 use std::time::Duration;
 
@@ -80,7 +80,6 @@ impl ExternalCalls {
             row,
             was_unknown,
             claimed_at,
-            queue: 0,
         }))
     }
 

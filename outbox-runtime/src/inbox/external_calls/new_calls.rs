@@ -5,7 +5,6 @@
 //! rows and runs no code of the user. A message that it leaves out takes the step in a transaction of its own (`locked.rs`).
 
 use std::collections::BTreeSet;
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use tokio::time::Instant;
@@ -30,19 +29,10 @@ pub(crate) const REMOVING: &str = "removing a lane of parked messages";
 pub(crate) struct NewCalls {
     service: Service,
     group: String,
-    /// With one queue, the database would idle while the requests of its last statement run. A slot stays in its queue, so
-    /// that an answer and the next claim meet in one statement.
-    queues: [Queue; 2],
-    /// Counts the claims without a handover, which take the queues in turn.
-    turns: AtomicUsize,
-    removals: CombinedStep<DueLane, ()>,
-}
-
-/// The steps that wait for the same statement.
-struct Queue {
     kept: KeptConnection,
     /// Returns the id of a call, whether its message is finished, and when the statement began.
     steps: CombinedStep<NewStep, (i64, bool, Instant)>,
+    removals: CombinedStep<DueLane, ()>,
 }
 
 impl NewCalls {
@@ -50,11 +40,8 @@ impl NewCalls {
         Self {
             service: context.service.clone(),
             group: context.handlers.group.clone(),
-            queues: std::array::from_fn(|_| Queue {
-                kept: KeptConnection::new(context.service.clone()),
-                steps: CombinedStep::new(),
-            }),
-            turns: AtomicUsize::new(0),
+            kept: KeptConnection::new(context.service.clone()),
+            steps: CombinedStep::new(),
             removals: CombinedStep::new(),
         }
     }
@@ -91,36 +78,32 @@ impl NewCalls {
                 .former_key(),
             slot_of: handover.map(|one| one.call_id),
         };
-        let in_turn = || self.turns.fetch_add(1, Ordering::Relaxed) % self.queues.len();
-        let queue = handover.map_or_else(in_turn, |one| one.queue);
-        let (id, _, claimed_at) = self.step(queue, NewStep::Claim(new.into())).await?;
+        let (id, _, claimed_at) = self.step(NewStep::Claim(new.into())).await?;
         Some(ClaimedCall {
             row: CallRow { id, ..row },
             was_unknown: false,
             claimed_at,
-            queue,
         })
     }
 
     /// Stores an answer. If that is certainly done, returns whether its message is finished.
-    pub(super) async fn store_answer(&self, queue: usize, answer: NewAnswer) -> Option<bool> {
-        Some(self.step(queue, NewStep::Answer(answer)).await?.1)
+    pub(super) async fn store_answer(&self, answer: NewAnswer) -> Option<bool> {
+        Some(self.step(NewStep::Answer(answer)).await?.1)
     }
 
-    async fn step(&self, queue: usize, step: NewStep) -> Option<(i64, bool, Instant)> {
-        let queue = self.queues.get(queue)?;
+    async fn step(&self, step: NewStep) -> Option<(i64, bool, Instant)> {
         let run = |steps: Vec<_>| {
             self.service.unless_lost(STEPPING, async move {
-                let mut lent = queue.kept.take_or_acquire().await?;
+                let mut lent = self.kept.take_or_acquire().await?;
                 let (store, start) = (&self.service.store, Instant::now());
                 let made = store.step_new_calls(&mut *lent.connection, &steps).await;
                 let made = made.map_err(Error::database(STEPPING))?.into_iter();
-                queue.kept.finish(lent).await?;
+                self.kept.finish(lent).await?;
                 let output = |(index, id, is_finished)| (index, (id, is_finished, start));
                 Ok(made.map(output).collect())
             })
         };
-        queue.steps.run(step, Duration::ZERO, run).await
+        self.steps.run(step, Duration::ZERO, run).await
     }
 
     /// Removes a lane if it is empty. Returns whether it is certainly gone.

@@ -46,8 +46,6 @@ pub(super) struct ClaimedCall {
     pub(super) was_unknown: bool,
     /// Measured before the statements, so that the lease ends here before it ends in the database.
     pub(super) claimed_at: Instant,
-    /// The queue of `new_calls.rs` that stores its answer.
-    pub(super) queue: usize,
 }
 
 /// A request without an answer.

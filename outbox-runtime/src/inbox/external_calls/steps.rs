@@ -137,10 +137,10 @@ impl ExternalCalls {
             return Ok(Sent::Failed);
         };
         let is_first = taken.call_id.is_none() && taken.attempts == 0;
-        let is_shared =
+        let is_combined =
             is_first && call.spacing.is_none() && context.service.database.has_atomic_operations;
         let mut claimed = self
-            .claim_new((lane, &pending), &mut ticket, is_shared)
+            .claim_new((lane, &pending), &mut ticket, is_combined)
             .await;
         if claimed.is_none() && ticket.may_run() {
             // With a stricter isolation level, two instances can conflict.
@@ -153,24 +153,26 @@ impl ExternalCalls {
         })
     }
 
-    /// Claims a call with the statement of `new_calls.rs` if `is_shared`. Returns `None` if it is not claimed. The caller can
+    /// Claims a call with the statement of `new_calls.rs` if `is_combined`. Returns `None` if it is not claimed. The caller can
     /// then claim it in a transaction, unless the ticket has lost its slot.
     pub(super) async fn claim_new(
         &self,
         (lane, pending): (&DueLane, &PendingCall<'_>),
         ticket: &mut Ticket<'_>,
-        is_shared: bool,
+        is_combined: bool,
     ) -> Option<ClaimedCall> {
         let claim = |handover| self.new_calls.claim(lane, pending, &self.claims, handover);
         let handover = self.handovers.take(pending.call.name);
         if let Some(handover) = &handover {
-            if is_shared && let Some(claimed) = claim(Some(handover)).await {
+            if is_combined && let Some(claimed) = claim(Some(handover)).await {
                 return Some(claimed);
             }
             let limit = self.context.options.timers.call_hold;
-            handover.wait(ticket, limit).await;
+            handover.wait(ticket, limit, &self.context.stop).await;
         }
-        (is_shared && ticket.may_run()).then(|| claim(None))?.await
+        (is_combined && ticket.may_run())
+            .then(|| claim(None))?
+            .await
     }
 
     /// Makes the request of a claimed call. Its slot or its handover lasts until the result is stored, so a crash leaves
@@ -232,14 +234,19 @@ impl ExternalCalls {
         if let (Err(_), None) = (&result, parked_id) {
             parked_id = self.park_claimed(&pending, &claimed).await;
         }
-        let is_shared = claimed.row.attempts == 1 && context.service.database.has_atomic_operations;
+        let is_first = claimed.row.attempts == 1 && context.service.database.has_atomic_operations;
         let mut handover = None;
         let sent = match &result {
-            Ok(Lookup::Found(answer)) if is_shared => {
-                if let Some(delivery) = &mut delivery {
+            Ok(Lookup::Found(answer)) if is_first => {
+                // The next call needs the room. With more slots, answers that can't be stored could fill the prefetch.
+                if pending.call.concurrency <= context.options.prefetch / 2
+                    && let Some(delivery) = &mut delivery
+                {
                     delivery.room = None;
                 }
-                handover = self.handovers.offer(&claimed, &mut ticket);
+                handover = self
+                    .handovers
+                    .offer(pending.call.name, claimed.row.id, &mut ticket);
                 self.store_first_answer(&pending, &claimed, answer, parked_id)
                     .await
             }
@@ -334,7 +341,7 @@ impl ExternalCalls {
             finishes: registration.is_empty() && is_plain,
             parked_id,
         };
-        match self.new_calls.store_answer(claimed.queue, new).await {
+        match self.new_calls.store_answer(new).await {
             Some(true) => Sent::Finished,
             Some(false) => Sent::Answered(answer.to_owned()),
             None => Sent::Responded,

@@ -56,6 +56,8 @@ pub(super) enum Way {
 /// aggregate has a parked message.
 pub(super) const NOT_NEW: &str = "parked_not_new";
 
+pub(super) const NO_SLOT: &str = "parked_no_slot";
+
 /// The first rule that matches applies.
 pub(super) const fn choose(facts: Facts) -> Way {
     Way::Parked(match facts.slot {
@@ -69,7 +71,7 @@ pub(super) const fn choose(facts: Facts) -> Way {
         Slot::Busy {
             takes_long,
             delays_others,
-        } if takes_long && delays_others => "parked_no_slot",
+        } if takes_long && delays_others => NO_SLOT,
         Slot::Unasked | Slot::Busy { .. } => return Way::Wait,
         // No request starts while its handler could not run.
         Slot::Admitted { may_run: false, .. } => "parked_consumer_stopped",

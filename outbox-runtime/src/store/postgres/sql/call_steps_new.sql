@@ -108,6 +108,7 @@ due AS MATERIALIZED (
         )
         -- The statement's snapshot lacks the keys that it has inserted.
         AND (given.consumer, given.key) NOT IN (SELECT consumer, idempotency_key FROM handled)
+        AND (given.consumer, coalesce(given.former_key, given.key)) NOT IN (SELECT consumer, idempotency_key FROM handled)
         AND (SELECT true FROM inbox_message WHERE consumer = given.consumer AND idempotency_key = given.key) IS NULL
         AND (SELECT true FROM inbox_message WHERE consumer = given.consumer AND idempotency_key = given.former_key) IS NULL
 ),

@@ -128,7 +128,10 @@ async fn main() -> Result<()> {
                 .collect(),
             overview::tables(&answers),
         ),
-        false => (all.clone(), print_without_goals(&all).to_string()),
+        false => (
+            all.clone(),
+            print_without_goals(&overview::others(&all)).to_string(),
+        ),
     };
     let with_goals = || rows.iter().filter(|row| row.has_goal());
     let met = with_goals().filter(|row| row.is_met()).count();
@@ -137,7 +140,10 @@ async fn main() -> Result<()> {
         page::compare(&file, &rows)?;
     }
     if let Some(file) = cli.page {
-        page::write(&file, &format!("{}\n\n{tables}", page::origin(&bench)?))?;
+        page::write(
+            &file,
+            &format!("{}\n\n{tables}", page::origin(&bench, &names)?),
+        )?;
         if let Some(readme) = cli.overview {
             let chart = file.with_file_name("images/performance.svg");
             std::fs::write(chart, chart::svg(&answers))?;

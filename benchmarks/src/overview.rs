@@ -1,6 +1,7 @@
 //! The rows of the book's page, each of which answers a question of users.
 
 use std::fmt::Write as _;
+use std::slice;
 
 use crate::measure::{Comparison, print_without_goals};
 
@@ -48,6 +49,18 @@ pub(crate) fn answers(all: &[Comparison]) -> Vec<Answer> {
         })
     };
     ROWS.split("\n\n").skip(1).filter_map(answer).collect()
+}
+
+/// The rows that the book does not have.
+pub(crate) fn others(all: &[Comparison]) -> Vec<Comparison> {
+    let is_in_book = |row| {
+        ROWS.lines()
+            .any(|line| select(slice::from_ref(row), line).is_some())
+    };
+    all.iter()
+        .filter(|row| !is_in_book(*row))
+        .cloned()
+        .collect()
 }
 
 fn select(all: &[Comparison], line: &str) -> Option<Comparison> {
@@ -144,6 +157,13 @@ mod tests {
     }
 
     #[test]
+    fn a_row_of_the_book_is_on_no_other_page() {
+        let all = ["a handler with own SQL", "a step of a saga"].map(|what| row(what, "by hand"));
+        let others = Vec::from_iter(others(&all).into_iter().map(|row| row.what));
+        assert_eq!(others, ["a step of a saga"]);
+    }
+
+    #[test]
     fn the_chart_leaves_out_a_row_without_a_real_reference() {
         let answers = answers(&[row("statements of an idle instance", "one")]);
         assert!(tables(&answers).contains("idle"));
@@ -161,10 +181,6 @@ mod tests {
                     .filter(|label| *label != "what" && !label.starts_with('-')),
             )
         };
-        // The book lacks a new row until the next run writes it.
-        let (written, mut selected) = (labels(page), labels(ROWS));
-        selected.retain(|label| written.contains(label));
-        assert!(!written.is_empty());
-        assert_eq!(written, selected);
+        assert_eq!(labels(page), labels(ROWS));
     }
 }

@@ -12,8 +12,12 @@ const RESULTS: &str = "<!-- written by cargo xtask bench -->\n";
 const END: &str = "<!-- end of the results -->";
 
 /// A sentence with the command and the machine.
-pub(crate) fn origin(bench: &Bench) -> Result<String> {
-    let all = if bench.is_overview { "" } else { " --all" };
+pub(crate) fn origin(bench: &Bench, only: &[String]) -> Result<String> {
+    let sections = match only {
+        _ if bench.is_overview => String::new(),
+        [] => " --all".to_owned(),
+        _ => format!(" --only {}", only.join(" --only ")),
+    };
     let quick = if bench.scale == Scale::Full {
         ""
     } else {
@@ -29,7 +33,7 @@ pub(crate) fn origin(bench: &Bench) -> Result<String> {
         .lines()
         .find_map(|line| line.strip_prefix("model name\t: "));
     Ok(format!(
-        "From `cargo xtask bench{all}{quick}{peers} --write` with version {} on {} cores ({}), which also ran all servers.",
+        "From `cargo xtask bench{sections}{quick}{peers} --write` with version {} on {} cores ({}), which also ran all servers.",
         env!("CARGO_PKG_VERSION"),
         available_parallelism()?,
         model.unwrap_or(std::env::consts::ARCH),

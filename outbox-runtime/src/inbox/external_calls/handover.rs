@@ -53,8 +53,8 @@ impl Handovers {
 }
 
 impl Handover {
-    /// Waits until the answer is stored. After `limit` or the `stop`, a task holds the slot until then, and the ticket
-    /// may not run.
+    /// Waits until the answer is stored. If `limit` passes or the consumer stops first, the ticket loses its slot and
+    /// may not run. A task then holds that slot until the answer is stored.
     pub(super) async fn wait(
         &self,
         ticket: &mut Ticket<'_>,

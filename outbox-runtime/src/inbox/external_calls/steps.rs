@@ -238,7 +238,8 @@ impl ExternalCalls {
         let mut handover = None;
         let sent = match &result {
             Ok(Lookup::Found(answer)) if is_first => {
-                // The next call needs the room. With more slots, answers that can't be stored could fill the prefetch.
+                // Direct requests may use half of the prefetch, and the next call needs this one's share. If the call has
+                // more slots than that half, it keeps its share, so that unstored answers can't fill the prefetch.
                 if pending.call.concurrency <= context.options.prefetch / 2
                     && let Some(delivery) = &mut delivery
                 {

@@ -56,6 +56,7 @@ pub(super) enum Way {
 /// aggregate has a parked message.
 pub(super) const NOT_NEW: &str = "parked_not_new";
 
+/// The label of a message that has waited too long for a slot, or has lost it (`handover.rs`).
 pub(super) const NO_SLOT: &str = "parked_no_slot";
 
 /// The first rule that matches applies.

@@ -36,7 +36,7 @@ impl<'f, DB: TestDatabase> Role<'f, DB> {
         let (query, create) = match DB::NAME {
             "MySQL" => (
                 "SELECT database()",
-                "CREATE USER `{}` IDENTIFIED BY 'secret' WITH MAX_USER_CONNECTIONS 50; GRANT ALL ON `{}`.* TO `{}`",
+                "CREATE USER `{}` WITH MAX_USER_CONNECTIONS 50; GRANT ALL ON `{}`.* TO `{}`",
             ),
             _ => (
                 "SELECT current_database()::text",
@@ -62,7 +62,9 @@ impl<'f, DB: TestDatabase> Role<'f, DB> {
     fn pool(&self, size: u32, timeout: Duration) -> Pool<DB> {
         let (scheme, rest) = self.fixture.url.split_once("://").unwrap();
         let address = rest.rsplit('@').next().unwrap();
-        let url = format!("{scheme}://{}:secret@{address}", self.name);
+        // MySQL accepts a password only with TLS or the feature `mysql-rsa`.
+        let password = if DB::NAME == "MySQL" { "" } else { ":secret" };
+        let url = format!("{scheme}://{}{password}@{address}", self.name);
         let options = PoolOptions::new().max_connections(size);
         options.acquire_timeout(timeout).connect_lazy(&url).unwrap()
     }

@@ -28,6 +28,7 @@ const POOL_SIZE: u32 = 10;
 struct Role<'f, DB: TestDatabase> {
     fixture: &'f Fixture<DB>,
     name: String,
+    password: &'static str,
 }
 
 impl<'f, DB: TestDatabase> Role<'f, DB> {
@@ -36,7 +37,7 @@ impl<'f, DB: TestDatabase> Role<'f, DB> {
         let (query, create) = match DB::NAME {
             "MySQL" => (
                 "SELECT database()",
-                "CREATE USER `{}` WITH MAX_USER_CONNECTIONS 50; GRANT ALL ON `{}`.* TO `{}`",
+                "CREATE USER `{}` IDENTIFIED BY 'secret' WITH MAX_USER_CONNECTIONS 50; GRANT ALL ON `{}`.* TO `{}`",
             ),
             _ => (
                 "SELECT current_database()::text",
@@ -45,8 +46,17 @@ impl<'f, DB: TestDatabase> Role<'f, DB> {
             ),
         };
         let name = fixture.texts(query).await.remove(0);
-        fixture.run_sql(&create.replace("{}", &name)).await;
-        Self { fixture, name }
+        // Unlike MariaDB, MySQL accepts a password only with TLS or the feature `mysql-rsa`.
+        let version = fixture.texts("SELECT version()").await.remove(0);
+        let is_mysql = DB::NAME == "MySQL" && !version.contains("MariaDB");
+        let password = if is_mysql { "" } else { "secret" };
+        let create = create.replace("{}", &name).replace("secret", password);
+        fixture.run_sql(&create).await;
+        Self {
+            fixture,
+            name,
+            password,
+        }
     }
 
     /// Open connections stay.
@@ -62,9 +72,7 @@ impl<'f, DB: TestDatabase> Role<'f, DB> {
     fn pool(&self, size: u32, timeout: Duration) -> Pool<DB> {
         let (scheme, rest) = self.fixture.url.split_once("://").unwrap();
         let address = rest.rsplit('@').next().unwrap();
-        // MySQL accepts a password only with TLS or the feature `mysql-rsa`.
-        let password = if DB::NAME == "MySQL" { "" } else { ":secret" };
-        let url = format!("{scheme}://{}{password}@{address}", self.name);
+        let url = format!("{scheme}://{}:{}@{address}", self.name, self.password);
         let options = PoolOptions::new().max_connections(size);
         options.acquire_timeout(timeout).connect_lazy(&url).unwrap()
     }

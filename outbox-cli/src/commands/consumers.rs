@@ -132,9 +132,13 @@ pub(super) fn write_backlogs(consumers: &[ConsumerStatus], text: &mut Text) {
         if let Some(queue) = &consumer.job_queue {
             text.line(format!("{}: {queue}.", consumer.name));
             text.line(match &queue.call {
-                Some(call) => format!("  The limit is the `concurrency` of the call {call}."),
-                None => "  The limit is the `concurrency` of `ConsumerOptions`.".to_owned(),
+                Some(call) => {
+                    format!("  The limit of each instance is the `concurrency` of the call {call}.")
+                }
+                None => "  The limit of each instance is the `concurrency` of `ConsumerOptions`."
+                    .to_owned(),
             });
+            text.line("  If far fewer jobs run, the instances are busy with other work, and a higher value won't help.");
         } else if let Some(backlog) = &consumer.backlog {
             text.line(format!("{} is {backlog}.", consumer.name));
         }

@@ -107,7 +107,7 @@ async fn waiting_jobs_say_so_and_when_they_catch_up<DB: TestDatabase>(fixture: F
     add_calls(&fixture, ("mail", 10_000), (0, 100), true).await;
     let known = format!("{waiting} it catches up in about 1h 0m");
     let list = outbox(url, "consumers list").await;
-    list.check(0, &[&known, limit]);
+    list.check(0, &[&known, limit, "If far fewer jobs run"]);
     let late = outbox(url, "status --max-age 1m").await;
     late.check(2, &["late; 6 job(s) wait for a slot", &known]);
     let json = outbox(url, "consumers list --json").await.json();

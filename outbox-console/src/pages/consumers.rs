@@ -54,9 +54,9 @@ pub(super) fn job_queues(status: &Status) -> Markup {
         @for consumer in &status.consumers {
             @if let Some(queue) = &consumer.job_queue {
                 p {
-                    strong { (short(&consumer.name)) } ": " (queue) ". The limit is the " code { "concurrency" } " of "
+                    strong { (short(&consumer.name)) } ": " (queue) ". The limit of each instance is the " code { "concurrency" } " of "
                     @if let Some(call) = &queue.call { "the call " (short(call)) } @else { code { "ConsumerOptions" } }
-                    "."
+                    ". If far fewer jobs run, the instances are busy with other work, and a higher value won't help."
                 }
             }
         }

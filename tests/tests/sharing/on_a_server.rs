@@ -139,7 +139,7 @@ async fn a_handler_that_always_leaves_is_logged_once_and_rarely_tried() {
     assert_eq!(tried, [0, 2, 5, 10, 19, 36]);
     assert_eq!(
         log.text()
-            .matches("saves no statements for sharing::shop::play")
+            .matches("saves commits for sharing::shop::play, but")
             .count(),
         1
     );

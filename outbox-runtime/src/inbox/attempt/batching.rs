@@ -132,7 +132,7 @@ impl Batching {
         pause.left = pause.length;
         if pause.length == MAX_GROUP_PAUSE / 4 && !std::mem::replace(&mut pause.is_reported, true) {
             info!(
-                "`grouped` saves no statements for {}: most of its calls need the connection, or the aggregate of another call",
+                "`grouped` saves commits for {}, but can't combine its statements: most of its calls need the connection, or the aggregate of another call",
                 handler.registration.function
             );
         }

@@ -1,7 +1,7 @@
 //! The jobs that wait for a slot, and when they will have run.
 //!
-//! The tables don't have the `concurrency`. But an instance with a free slot starts a due job at once, so jobs that wait for
-//! seconds beside running ones wait for a slot.
+//! The tables don't have the `concurrency`. Jobs that wait for seconds beside running ones usually wait for a slot. But an
+//! instance that is busy with an import also leaves slots free, so the advice to increase the `concurrency` has a condition.
 //!
 //! The estimate is that of a backlog. The rate of the last minute says nothing about jobs that take longer: none has ended,
 //! or all have ended together. So the durations of earlier calls limit that rate, or replace it.
@@ -50,7 +50,9 @@ impl JobQueue {
     pub(super) fn remedy(&self) -> String {
         let whose = self.call.as_ref().map(|call| format!("the call {call}"));
         let whose = whose.as_deref().unwrap_or("`ConsumerOptions`");
-        format!("increase the `concurrency` of {whose}, or start more instances")
+        format!(
+            "start more instances, or increase the `concurrency` of {whose} if that many jobs run in each one"
+        )
     }
 }
 

@@ -305,7 +305,7 @@ async fn calls_behind_a_long_one_name_its_concurrency<DB: TestDatabase>(fixture:
     let findings = status(&fixture).await.0.findings(Duration::from_mins(5));
     let codes = Vec::from_iter(findings.iter().map(|one| &*one.code));
     assert_eq!(codes, ["late_consumer", "stalled"], "{findings:#?}");
-    let remedy = "increase the `concurrency` of the call long.single";
+    let remedy = "increase the `concurrency` of the call long.single if that many jobs run";
     assert!(
         findings.iter().all(|one| one.remedy.contains(remedy)),
         "{findings:#?}"

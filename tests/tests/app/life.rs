@@ -376,25 +376,30 @@ where
     DB: TestDatabase + Stores<Order>,
 {
     create_orders(&fixture).await;
-    place(&fixture, 0..200).await;
-    let mut stopped = 0;
-    while shipped(&fixture).await < 200 {
-        // A process of its own has a broker of its own: what was in it is gone.
+    // Each app gets 20 new orders and may bill fewer, so its stop meets running handlers at any speed.
+    for (first, may_bill) in (0..200).step_by(20).zip((0..).step_by(2)) {
+        place(&fixture, first..first + 20).await;
+        let permits = Arc::new(Semaphore::new(may_bill));
+        let gate = Gate {
+            closed: Some(Arc::clone(&permits)),
+            ..Gate::default()
+        };
         let (stop, stopping) = oneshot::channel::<()>();
         let shutdown = async {
             let _ = stopping.await;
         };
+        // A process of its own has a broker of its own: what was in it is gone.
         let app = app(&fixture).broker(InProcessBroker::new());
-        let running = tokio::spawn(app.run_until(shutdown));
-        // Often, as each moment of a consumer's work is to meet a stop.
-        let target = (shipped(&fixture).await + 5).min(200);
-        wait_for_shipped(&fixture, target).await;
+        let running = tokio::spawn(app.state(gate.clone()).run_until(shutdown));
+        eventually!(gate.reached.load(Ordering::SeqCst) > may_bill);
         stop.send(()).unwrap();
+        permits.add_permits(1_000);
         running.await.unwrap().unwrap();
-        stopped += 1;
     }
-    assert!(stopped > 1, "it was never stopped midway");
+    let app = app(&fixture).broker(InProcessBroker::new());
+    let running = app.start().await.unwrap();
     wait_for_shipped(&fixture, 200).await;
+    running.shutdown().await.unwrap();
     assert_eq!(fixture.events().await, 400);
 }
 

@@ -2,7 +2,7 @@
 #
 #   docker build --file deploy/Dockerfile --tag outbox .
 
-FROM rust:1.95-bookworm AS build
+FROM rust:1.100-bookworm AS build
 # Without Kafka, the build is faster: --build-arg FEATURES=nats
 ARG FEATURES=nats,kafka-tls,rabbitmq,redis,postgres-wal,mysql
 ENV CARGO_PROFILE_RELEASE_DEBUG=false

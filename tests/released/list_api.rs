@@ -73,6 +73,8 @@ fn without_private_supertraits(line: &str) -> &str {
 /// Shortens each path to its crate and its name, unless it is in one of the public `modules` of this crate.
 fn with_public_paths(line: &str, modules: &HashSet<&str>) -> String {
     let shorten = |word: &str| {
+        // rustdoc names the crate that defines a type, and programs write `std::io::Error`.
+        let word = &word.replace("core::io::", "std::io::");
         let parts = Vec::from_iter(word.split("::"));
         let is_module = |part: &&&str| part.starts_with(|c: char| c.is_lowercase() || c == '_');
         let depth = parts[..parts.len() - 1]

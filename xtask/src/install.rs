@@ -55,7 +55,7 @@ pub(crate) const TYPOS: Tool = Tool {
     program: "typos",
     crate_name: "typos-cli",
     package: "typos",
-    version: "1.52.0",
+    version: "1.54.1",
 };
 
 pub(crate) const LYCHEE: Tool = Tool {

@@ -161,7 +161,7 @@ async fn child_process() {
         Outbox(Cli),
     }
     let Program::Outbox(cli) = Program::parse_from(env::args().skip_while(|word| word != "--"));
-    cli.run().await;
+    let _ = cli.run().await;
 }
 
 #[tokio::test]

@@ -251,7 +251,7 @@ pub fn mappings(aggregate: &AggregateRegistration) -> Vec<(String, Vec<(&'static
             // Only its name shows that two fields have exchanged their values.
             (
                 "field",
-                text(Some(child.field).filter(|_| !child.discriminators.is_empty())),
+                text((!child.discriminators.is_empty()).then_some(child.field)),
             ),
             ("children", format!("{collection:?}").to_lowercase()),
             ("parent", child.foreign_key().join(", ")),

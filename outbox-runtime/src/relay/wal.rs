@@ -92,7 +92,7 @@ impl WalFollower {
     /// Reconnects after each failure.
     async fn run(mut self, instance: Uuid) {
         let mut failures = 0_u32;
-        for attempt in 1_u64.. {
+        for attempt in 1..=u64::MAX {
             // The server may still have the slot of a dead connection.
             self.slot = format!("outbox_wake_{}_{attempt}", instance.simple());
             let start = Instant::now();

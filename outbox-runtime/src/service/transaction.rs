@@ -76,7 +76,7 @@ impl WriteTransaction {
                 .commit_and_begin(&mut *self.transaction, checked)
                 .await;
             let is_begun = is_begun.map_err(Error::committing)?;
-            return Ok(Some(self).filter(|_| is_begun));
+            return Ok(is_begun.then_some(self));
         }
         let ended = match checked {
             true => self.transaction.pooled.commit_checked().await,

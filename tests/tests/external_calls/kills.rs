@@ -63,7 +63,7 @@ impl Bank {
         let charges = Arc::clone(&bank.charges);
         tokio::spawn(async move {
             let mut by_key = HashMap::new();
-            for number in 1_u64.. {
+            for number in 1..=u64::MAX {
                 let (mut stream, _) = listener.accept().await.unwrap();
                 let (Ok(key), Ok(cents)) = (stream.read_u128().await, stream.read_i64().await)
                 else {

@@ -54,7 +54,7 @@ where
     let again: Product = uow.get_for_update(&id).await.unwrap();
     assert_eq!(again.root().version(), 3);
     assert_eq!((&again.name, again.price.cents), (&found.name, -1));
-    assert!(again.tags.is_empty());
+    assert_eq!(again.tags, []);
     uow.rollback().await.unwrap();
     assert_eq!(fixture.events().await, 3);
 }

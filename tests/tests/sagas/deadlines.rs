@@ -209,7 +209,7 @@ async fn steady_traffic_does_not_delay_a_timeout<DB: TestDatabase>(fixture: Fixt
         })
         .await;
     let traffic = async {
-        for order in 1.. {
+        for order in 1..=i64::MAX {
             services[order as usize % 2]
                 .deliver_all([unordered(placed(order))])
                 .await;

@@ -191,7 +191,7 @@ impl Host {
         };
         let port = match port.strip_prefix(':') {
             Some(port) => port.parse::<NonZeroU16>().ok()?.get(),
-            None => Some(default_port).filter(|_| port.is_empty())?,
+            None => port.is_empty().then_some(default_port)?,
         };
         let is_valid = |c: char| c.is_alphanumeric() || "-._:".contains(c);
         let is_name = !name.is_empty() && name.chars().all(is_valid);

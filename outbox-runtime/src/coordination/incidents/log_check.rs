@@ -234,7 +234,7 @@ mod tests {
                     id: top,
                     message_id: None,
                 },
-                stored: Some(stored).filter(|_| !is_outdated),
+                stored: (!is_outdated).then_some(stored),
                 ..ShardState::default()
             }],
             first_id: rows.keys().next().copied(),

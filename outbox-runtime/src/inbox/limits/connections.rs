@@ -251,7 +251,7 @@ impl Connections {
 /// Subtracts 1 from a counter. Returns `false` if it is 0.
 pub(crate) fn count_down(counter: &AtomicUsize) -> bool {
     let less = |count: usize| count.checked_sub(1);
-    let updated = counter.fetch_update(Ordering::Relaxed, Ordering::Relaxed, less);
+    let updated = counter.try_update(Ordering::Relaxed, Ordering::Relaxed, less);
     updated.is_ok()
 }
 

@@ -151,8 +151,8 @@ impl Choice {
 
     fn add_debt(&self, handler: Handler, more: usize) {
         if let Some(debt) = self.debts.get(&address(handler)) {
-            let _ = debt.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |debt| {
-                Some(MAX_DEBT.min(debt + more))
+            debt.update(Ordering::Relaxed, Ordering::Relaxed, |debt| {
+                MAX_DEBT.min(debt + more)
             });
         }
     }

@@ -9,9 +9,7 @@ pub struct Both(pub Outbox<sqlx::Sqlite>, pub Outbox<sqlx::Postgres>);";
 
 /// The newest build of the runtime with both databases.
 pub(crate) fn runtime() -> PathBuf {
-    let test = std::env::current_exe().expect("the test's path");
-    let files = fs::read_dir(test.parent().expect("a folder")).expect("the dependencies");
-    let mut builds: Vec<_> = files.map(|file| file.expect("a file").path()).collect();
+    let mut builds = Vec::from_iter(outputs().flat_map(|folder| entries(&folder)));
     builds.retain(|path| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         name.starts_with("liboutbox_runtime-") && path.extension() == Some("rlib".as_ref())
@@ -43,12 +41,28 @@ pub(crate) fn command(tool: &str, runtime: &Path, program: &str) -> Command {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(env!("CARGO_CRATE_NAME"));
     fs::create_dir_all(&folder).expect("a folder");
     fs::write(folder.join("program.rs"), program).expect("the program");
-    let dependencies = runtime.parent().expect("a folder").display();
+    // The folders of all builds can exceed the length of a command line.
+    let dependencies = outputs().map(|folder| format!("-Ldependency={}\n", folder.display()));
+    fs::write(folder.join("arguments"), String::from_iter(dependencies)).expect("the arguments");
     let mut command = Command::new(tool);
     command
         .args(["program.rs", "--edition=2024", "--crate-type=lib"])
-        .arg(format!("-Ldependency={dependencies}"))
+        .arg("@arguments")
         .arg(format!("--extern=outbox_runtime={}", runtime.display()))
         .current_dir(folder);
     command
+}
+
+/// The folders of all builds. Cargo writes each into `build/<package>/<hash>/out`, also this test.
+fn outputs() -> impl Iterator<Item = PathBuf> {
+    let test = std::env::current_exe().expect("the test's path");
+    entries(test.ancestors().nth(4).expect("the folder `build`"))
+        .flat_map(|package| entries(&package))
+        .map(|build| build.join("out"))
+        .filter(|folder| folder.is_dir())
+}
+
+fn entries(folder: &Path) -> impl Iterator<Item = PathBuf> + use<> {
+    let entries = fs::read_dir(folder).expect("a folder of builds");
+    entries.map(|entry| entry.expect("an entry").path())
 }

@@ -77,7 +77,7 @@ pub async fn a_broker_that_fails_for_a_while<DB: TestDatabase>(fixture: Fixture<
     let publisher = RecordingPublisher::new();
     let failures = Arc::new(AtomicU64::new(5));
     publisher.respond_with(move |_| {
-        let left = failures.fetch_update(Ordering::SeqCst, Ordering::SeqCst, |n| n.checked_sub(1));
+        let left = failures.try_update(Ordering::SeqCst, Ordering::SeqCst, |n| n.checked_sub(1));
         match left {
             Ok(_) => Err(PublishError::transient("not now")),
             Err(_) => Ok(()),

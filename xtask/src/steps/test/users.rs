@@ -113,7 +113,7 @@ impl User<'_> {
 
     /// `cargo install --git` reuses cached builds of our packages, even of another commit.
     fn forget_own_builds(&self) -> Result<()> {
-        let builds = fs::read_dir(self.target().join("debug/.fingerprint"));
+        let builds = fs::read_dir(self.target().join("debug/build"));
         for build in builds.into_iter().flatten().flatten() {
             if build.file_name().to_string_lossy().starts_with("outbox-") {
                 fs::remove_dir_all(build.path())?;

@@ -78,15 +78,16 @@ async fn add_calls<DB: TestDatabase>(
         "SQLite" => "randomblob(16)",
         _ => "gen_random_uuid()",
     };
+    let sent_at = ago::<DB>(&(took + ended).to_string());
     let result = match is_answered {
-        true => "'answered', 'null', NULL",
-        false => "'unknown', NULL, 'the encoder is down'",
+        true => &format!("{sent_at}, 'answered', 'null', NULL"),
+        // The app would delete an `unknown` call without a message, because it looks like a discarded job.
+        false => "NULL, 'not_sent', NULL, 'the encoder is down'",
     };
     let insert = format!(
-        "INSERT INTO inbox_call (name, consumer, idempotency_key, message_id, event_type, call_key, attempts, first_sent_at,
-             changed_at, state, answer, last_cause)
-         SELECT '{name}', '{name}', 'video-{ended}-' || n, {uuid}, 'VideoUploaded', {uuid}, 1, {}, {}, {result} FROM {}",
-        ago::<DB>(&(took + ended).to_string()),
+        "INSERT INTO inbox_call (name, consumer, idempotency_key, message_id, event_type, call_key, attempts, changed_at,
+             first_sent_at, state, answer, last_cause)
+         SELECT '{name}', '{name}', 'video-{ended}-' || n, {uuid}, 'VideoUploaded', {uuid}, 1, {}, {result} FROM {}",
         ago::<DB>(&ended.to_string()),
         numbers::<DB>(calls),
     );

@@ -1,4 +1,4 @@
-//! Exact counts under load, crashes and outages. `tests/README.md` lists the failure that each test covers.
+//! Exact counts under load, crashes and outages.
 #![allow(
     missing_docs,
     clippy::unwrap_used,

@@ -1,5 +1,5 @@
 //! Each cell of the fault matrix as a test, with fewer messages than in `cargo xtask faults`.
-//! `tests/README.md` lists the failure that each test covers.
+//! `tests/FAULTS.md` describes each cell.
 
 #[cfg(feature = "all-tests")]
 mod broken_on_purpose;

@@ -1,5 +1,4 @@
-//! Tests with exact counts of events and effects under load, crashes and outages. `tests/README.md`
-//! lists the failure that each test covers.
+//! Tests with exact counts of events and effects under load, crashes and outages.
 
 mod assertions;
 mod backlog;

@@ -1,14 +1,10 @@
 use std::fs;
 use std::path::Path;
 
-/// Checks that all tests exist that `tests/README.md` and the invariants in `ARCHITECTURE.md` name.
+/// Checks that all tests exist that the invariants in `ARCHITECTURE.md` name.
 #[test]
 fn names_tests_that_exist() {
-    let tests = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let failures = fs::read_to_string(tests.join("README.md")).unwrap();
-    assert!(count_tests(&failures, tests) > 40);
-
-    let workspace = tests.join("..");
+    let workspace = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let architecture = fs::read_to_string(workspace.join("ARCHITECTURE.md")).unwrap();
     let (_, invariants) = architecture.split_once("\n## Invariants\n").unwrap();
     let invariants = invariants.split("\n## ").next().unwrap();

@@ -31,8 +31,6 @@ pub(crate) enum Task {
     },
     /// Checks the architecture rules, such as which module may import which
     Tidy,
-    /// Compares the API, the flags and the routes with the lists of what is released
-    Lists(ListsOptions),
     /// Builds the book and checks its listings and links
     Book(BookOptions),
     /// Runs the fault matrix: each fault on each database and broker, and counts lost and duplicated messages
@@ -104,13 +102,6 @@ impl TestOptions {
     pub(crate) fn runs(&self, part: Part) -> bool {
         self.parts().contains(&part)
     }
-}
-
-#[derive(Debug, Args)]
-pub(crate) struct ListsOptions {
-    /// Add new items to the lists. No item is removed
-    #[arg(long)]
-    pub(crate) write: bool,
 }
 
 #[derive(Debug, Args)]

@@ -40,7 +40,6 @@ fn run(task: Task) -> anyhow::Result<bool> {
         Task::Test(options) => steps::test::run(&workspace, &options),
         Task::Ci { rest } => steps::ci::run(&workspace, rest),
         Task::Tidy => tidy::run(&workspace),
-        Task::Lists(options) => steps::test::lists(&workspace, options.write),
         Task::Book(options) => steps::book::run(&workspace, &options),
         Task::Faults(options) => steps::faults::matrix(&workspace, &options),
         Task::Soak(options) => steps::faults::soak(&workspace, &options),

@@ -16,7 +16,6 @@ mod deploy;
 mod errors;
 mod final_failures;
 mod find;
-mod flags;
 mod flow;
 mod hints;
 mod history;

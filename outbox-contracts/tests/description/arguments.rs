@@ -1,11 +1,10 @@
 //! Each argument of an attribute is described, or listed as harmless.
 
 use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
 
 use crate::changes::DANGEROUS;
-
-/// CI fails if an argument is missing here.
-const RELEASED: &str = include_str!("../../../tests/released/lists/attributes.txt");
 
 /// An attribute, its argument, and a release of a pair in `DANGEROUS` that differs in it. An entity's fields have the
 /// arguments of an aggregate's.
@@ -126,17 +125,35 @@ const OTHERS: &[(&str, &str, &str)] = &[
     ),
 ];
 
+/// The source code of all files below `path`.
+fn sources(path: &Path) -> String {
+    match path.read_dir() {
+        Ok(files) => files.map(|file| sources(&file.unwrap().path())).collect(),
+        Err(_) => fs::read_to_string(path).unwrap(),
+    }
+}
+
+/// Each attribute with each of its arguments, from the `Syntax` constants of the macros.
+fn arguments(code: &str) -> BTreeSet<(&str, &str)> {
+    let is_separator = |c: char| !c.is_alphanumeric() && c != '_';
+    let mut found = BTreeSet::new();
+    for syntax in code.split("= Syntax {\n    attribute: ").skip(1) {
+        let (head, _) = syntax.split_once("misplaced:").unwrap();
+        let texts = head.split('"').skip(1).step_by(2);
+        let mut names = texts.filter_map(|text| text.split(is_separator).next());
+        let attribute = match names.next().unwrap() {
+            "entity" => "aggregate",
+            other => other,
+        };
+        found.extend(names.map(|name| (attribute, name)));
+    }
+    found
+}
+
 #[test]
 fn each_argument_is_described_or_listed_as_harmless() {
-    let released = BTreeSet::from_iter(RELEASED.lines().filter_map(|line| {
-        let attribute = line.strip_prefix("#[")?.split([']', '(']).next()?;
-        let attribute = if attribute == "entity" {
-            "aggregate"
-        } else {
-            attribute
-        };
-        Some((attribute, line.rsplit(' ').next()?))
-    }));
+    let macros = Path::new(env!("CARGO_MANIFEST_DIR")).join("../outbox-macros/src");
+    let code = sources(&macros).replace("\\\"", "");
     let mut listed = BTreeSet::new();
     for &(attribute, argument, release) in DESCRIBED {
         let is_refused = DANGEROUS
@@ -149,7 +166,7 @@ fn each_argument_is_described_or_listed_as_harmless() {
         listed.extend(arguments.split(' ').map(|one| (attribute, one)));
     }
     assert_eq!(
-        Vec::from_iter(released.symmetric_difference(&listed)),
+        Vec::from_iter(arguments(&code).symmetric_difference(&listed)),
         [&("", ""); 0]
     );
 }

@@ -1,10 +1,9 @@
-//! Waits, seeds and the lists of released names, for all tests of the workspace.
+//! Waits and seeds for all tests of the workspace.
 //!
 //! Unlike `outbox-tests`, it has no aggregates and no handlers, so the tests of examples and listings can link it.
 
 #![allow(clippy::expect_used, clippy::panic)]
 
-pub mod released;
 mod tiers;
 
 use std::collections::HashSet;

@@ -156,8 +156,8 @@ fn the_texts_and_marks_are_those_of_the_releases() {
     texts.extend(CONSUMER_MARKS.map(|mark| mark.to_string()));
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released/lists/stored.txt");
     let list = fs::read_to_string(path).unwrap();
-    let items = list.lines().filter(|line| !line.starts_with("== "));
-    let listed: BTreeSet<String> = items
+    let listed: BTreeSet<String> = list
+        .lines()
         .map(|line| serde_json::from_str(line).unwrap())
         .collect();
     assert_eq!(BTreeSet::from_iter(texts), listed);

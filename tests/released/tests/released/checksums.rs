@@ -4,11 +4,35 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use outbox_test_support::released::assert_listed;
 use sha2::{Digest, Sha256};
 
+const RELEASED: &str = include_str!("../../lists/migrations.txt");
+
 #[test]
-fn the_checksums_of_migrations_are_listed() {
+fn released_migrations_are_unchanged() {
+    let found = checksums();
+    let changed = Vec::from_iter(RELEASED.lines().filter(|line| !found.contains(*line)));
+    assert!(
+        changed.is_empty(),
+        "released migrations were edited or deleted; restore them, and add a new migration:\n{}",
+        changed.join("\n")
+    );
+}
+
+/// In a version such as `0.2.0-dev`, new migrations can still be edited.
+#[test]
+fn a_release_lists_all_its_migrations() {
+    let mut new = checksums();
+    new.retain(|line| !RELEASED.lines().any(|released| released == line));
+    assert!(
+        new.is_empty() || !env!("CARGO_PKG_VERSION_PRE").is_empty(),
+        "add these lines to tests/released/lists/migrations.txt:\n{}",
+        Vec::from_iter(new).join("\n")
+    );
+}
+
+/// A line for each migration: its crate, database, file and checksum.
+fn checksums() -> BTreeSet<String> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut found = BTreeSet::new();
     for (package, folder) in [
@@ -34,7 +58,7 @@ fn the_checksums_of_migrations_are_listed() {
             }
         }
     }
-    assert_listed("migrations", &found);
+    found
 }
 
 fn sha256(file: &Path) -> String {

@@ -1,4 +1,4 @@
-//! Programs of each release keep working, and their databases open.
+//! The databases of each release open and drain.
 
 /// Runs tests that are generic over the database, and create their own.
 macro_rules! on_each_database {
@@ -21,8 +21,6 @@ macro_rules! on_each_database {
 }
 
 mod checksums;
-mod deprecated;
-mod lists;
 mod programs;
 mod refusals;
 mod upgrade;

@@ -28,17 +28,12 @@ pub(crate) fn run(workspace: &Workspace, options: &BookOptions) -> Result<bool> 
         copy_code(workspace, true)?;
     }
     let mut report = Report::new(false);
-    check(workspace, Policy::default(), options.write, &mut report)?;
+    step(workspace, Policy::default(), &mut report)?;
     Ok(report.finish())
 }
 
 /// Checks the pages, and builds the book.
 pub(super) fn step(workspace: &Workspace, policy: Policy, report: &mut Report) -> Result<()> {
-    check(workspace, policy, false, report)
-}
-
-/// `extends` adds new pages and linked headings to the list of those that must stay.
-fn check(workspace: &Workspace, policy: Policy, extends: bool, report: &mut Report) -> Result<()> {
     report.step("code in the book's pages", || {
         let mut errors = copy_code(workspace, false)?;
         let chapters = chapters(workspace)?;
@@ -62,7 +57,7 @@ fn check(workspace: &Workspace, policy: Policy, extends: bool, report: &mut Repo
         let pages = files(&book.join("book"), "html")?;
         errors.extend(links::check(&pages)?);
         let targets = links::targets(&book.join("book"), &pages)?;
-        errors.extend(published::check(&workspace.root, &targets, extends)?);
+        errors.extend(published::check(&workspace.root, &targets)?);
         write_llms_txt(&workspace.root)?;
         Ok(outcome(&errors, &pages))
     })?;

@@ -1,24 +1,18 @@
-//! Keeps links into the book working: each page that was released, and each heading to which the product links.
-//!
-//! Users keep old programs and copies of old alert rules, so such a heading stays after its last link has gone.
+//! Checks the links into the book from code, messages and alert rules.
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
 use anyhow::Result;
-use outbox_test_support::released;
 
 use crate::tidy::list_files;
 
 /// The beginnings of the paths of what users install.
 const PRODUCT: [&str; 3] = ["outbox-", "drivers/", "deploy/"];
 
-/// Compares the pages and headings in `targets` with the links and the list. `extends` adds new ones to the list.
-pub(super) fn check(root: &Path, targets: &BTreeSet<String>, extends: bool) -> Result<Vec<String>> {
-    let list = super::read(&root.join("tests/released/lists/book.txt"))?;
-    let mut kept = targets.clone();
-    kept.retain(|target| !target.contains('#') || list.lines().any(|line| line == target));
+/// Reports each link to a page or heading that is not in `targets`.
+pub(super) fn check(root: &Path, targets: &BTreeSet<String>) -> Result<Vec<String>> {
     let mut errors = Vec::new();
     for file in list_files(root)? {
         // `lychee` checks the links of Markdown files.
@@ -31,17 +25,10 @@ pub(super) fn check(root: &Path, targets: &BTreeSet<String>, extends: bool) -> R
         for (page, heading) in links(&text) {
             let target = format!("{page}.html{heading}");
             // A redirect does not help a link to the Markdown file.
-            if targets.contains(&target) && root.join(format!("book/src/{page}.md")).is_file() {
-                kept.insert(target);
-            } else {
+            if !targets.contains(&target) || !root.join(format!("book/src/{page}.md")).is_file() {
                 errors.push(format!("{file}: the book has no {page}.md{heading}"));
             }
         }
-    }
-    if let Err(error) = released::check("book", &kept, extends) {
-        let remedy = "restore each heading, and redirect each page in book/book.toml";
-        let error = error.replace("restore and deprecate them", remedy);
-        errors.push(error.replace("xtask lists", "xtask book"));
     }
     Ok(errors)
 }

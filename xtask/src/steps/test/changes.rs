@@ -78,7 +78,7 @@ const RULES: &[(&[&str], &[Part])] = &[
         ],
         &[Users],
     ),
-    (&["^tests/released/", "/deprecated/"], &[Releases]),
+    (&["^tests/released/"], &[Releases]),
     (&["^drivers/", "^examples/layered/"], &[Drivers]),
 ];
 

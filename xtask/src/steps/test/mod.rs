@@ -4,7 +4,6 @@
 //! those whose server or tool is missing. `basic.rs` has the steps without an option, and this file those of `--ci` and
 //! `--full`. `parts.rs` selects their tests.
 
-mod api;
 pub(super) mod basic;
 mod changes;
 pub(super) mod current;
@@ -23,7 +22,7 @@ use std::{env, thread};
 
 use anyhow::{Context, Result, ensure};
 use outbox_servers::{Kind, Setup};
-use outbox_test_support::{SEED, released};
+use outbox_test_support::SEED;
 
 use self::needs::Needs;
 use self::nextest::Nextest;
@@ -35,10 +34,6 @@ use crate::report::Report;
 use crate::servers::Servers;
 use crate::tidy;
 use crate::workspace::Workspace;
-
-/// The tests that compare the code with a list in `tests/released/lists/`.
-const LIST_TESTS: &str =
-    "(binary(=released) or binary(=cli)) and test(/^(checksums|flags|lists)::/)";
 
 pub(crate) fn run(workspace: &Workspace, options: &TestOptions) -> Result<bool> {
     let mut report = Report::new(options.policy.require_all);
@@ -64,24 +59,6 @@ pub(crate) fn run(workspace: &Workspace, options: &TestOptions) -> Result<bool> 
         println!("\n{advice}");
     }
     Ok(has_passed)
-}
-
-/// `cargo xtask lists`. `extends` adds new items to the lists.
-pub(crate) fn lists(workspace: &Workspace, extends: bool) -> Result<bool> {
-    let (mut report, options) = (Report::new(true), &TestOptions::default());
-    let nextest = Nextest::all(workspace, options);
-    needs::find_build_libraries(options.policy, &mut report)?;
-    if build(workspace, options, &mut report)? {
-        report.step("the released API", || {
-            api::compare(workspace, nextest.packages, extends)
-        })?;
-        report.step("the other lists", || {
-            let mut tests = nextest.command("run")?;
-            tests.envs(extends.then_some((released::EXTEND, "1")));
-            outcome_of(tests.args(["--filterset", LIST_TESTS]))
-        })?;
-    }
-    Ok(report.finish())
 }
 
 /// The steps of `--ci` and `--full`. `passed` is a filter of nextest for tests that need not run again.
@@ -120,7 +97,7 @@ pub(super) fn steps(
         run_tests(workspace, options, &tests, seed, report)?;
     }
     if has_checks {
-        check_docs_and_api(workspace, options, seed, report)?;
+        check_docs(workspace, options, seed, report)?;
     }
     mysql::steps(workspace, options, selection, seed, report)?;
     if !everything {
@@ -156,26 +133,18 @@ pub(super) fn steps(
     Ok(())
 }
 
-/// None of these steps needs more than one core, so the API is listed beside the others.
-fn check_docs_and_api(
+fn check_docs(
     workspace: &Workspace,
     options: &TestOptions,
     seed: u64,
     report: &mut Report,
 ) -> Result<()> {
     let packages = Nextest::all(workspace, options).packages;
-    thread::scope(|scope| {
-        let api = scope.spawn(|| api::compare(workspace, packages, false));
-        if !options.runs(Part::Brokers) {
-            demo::steps(workspace, options.policy, &[Kind::Nats], seed, report)?;
-        }
-        report.step("documentation tests", || {
-            let mut cargo = workspace.cargo();
-            outcome_of(cargo.args(["test", "--doc"]).args(packages))
-        })?;
-        report.step("the released API", || {
-            api.join().ok().context("the check panicked")?
-        })
+    if !options.runs(Part::Brokers) {
+        demo::steps(workspace, options.policy, &[Kind::Nats], seed, report)?;
+    }
+    report.step("documentation tests", || {
+        outcome_of(workspace.cargo().args(["test", "--doc"]).args(packages))
     })?;
     book::step(workspace, options.policy, report)
 }

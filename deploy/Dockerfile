@@ -3,8 +3,8 @@
 #   docker build --file deploy/Dockerfile --tag outbox .
 
 FROM rust:1.100-bookworm AS build
-# Without Kafka, the build is faster: --build-arg FEATURES=nats
-ARG FEATURES=nats,kafka-tls,rabbitmq,redis,postgres-wal,mysql
+# Without Kafka, the build is faster: --build-arg FEATURES=postgres,nats
+ARG FEATURES=nats,kafka-tls,rabbitmq,redis,postgres-wal,mysql,sqlite
 ENV CARGO_PROFILE_RELEASE_DEBUG=false
 WORKDIR /src
 COPY . .

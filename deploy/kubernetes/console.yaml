@@ -11,7 +11,7 @@ spec:
     spec:
       containers:
         - name: console
-          image: registry.example/outbox:0.1.28
+          image: registry.example/outbox:0.2.0-dev
           # Add "--operators=NAME,NAME" for the users who may make changes.
           args: ["console", "--listen=0.0.0.0:8080", "--user-header=X-Forwarded-Email"]
           envFrom:

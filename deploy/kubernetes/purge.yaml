@@ -14,7 +14,7 @@ spec:
           containers:
             # If OUTBOX_DATABASE has several databases, add a container with "--service=NAME" for each.
             - name: purge
-              image: registry.example/outbox:0.1.28
+              image: registry.example/outbox:0.2.0-dev
               args: ["purge", "--older-than=30d", "--yes", "--by=outbox-purge", "--reason=retention"]
               envFrom:
                 - secretRef: { name: outbox-relay }

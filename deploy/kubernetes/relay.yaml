@@ -14,7 +14,7 @@ spec:
       terminationGracePeriodSeconds: 30
       containers:
         - name: relay
-          image: registry.example/outbox:0.1.28
+          image: registry.example/outbox:0.2.0-dev
           envFrom:
             # With the keys OUTBOX_DATABASE and OUTBOX_BROKER.
             # If a service has a schema, its URL needs it: ?outbox_schema=messaging

@@ -4,7 +4,7 @@
 //!
 //! ```toml
 //! [dev-dependencies]
-//! outbox-runtime = { git = "<URL of this repository>", default-features = false, features = ["testing"] }
+//! outbox-runtime = { git = "<URL of this repository>", features = ["testing"] }
 //! ```
 //!
 //! - [`given`], [`raised`] and [`event`] check which events an aggregate raises.

@@ -167,7 +167,7 @@ fn create_project(text: &str) -> PathBuf {
     let runtime = root.join("outbox-runtime").canonicalize().expect("a path");
     let manifest = format!(
         "package = {{ name = 'program', edition = '2024' }}
-dependencies.outbox-runtime = {{ path = {runtime:?}, default-features = false }}
+dependencies.outbox-runtime = {{ path = {runtime:?} }}
 profile.dev.debug = false
 [workspace]"
     );

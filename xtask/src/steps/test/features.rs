@@ -14,15 +14,9 @@ use crate::steps::{DENY_WARNINGS, outcome_of};
 use crate::workspace::{Workspace, command};
 
 const RUNTIME: &str = "outbox-runtime";
-const EACH_FEATURE: [&str; 3] = [
-    "--each-feature",
-    "--exclude-all-features",
-    "--exclude-features",
-];
-/// These only add features of sqlx to those with `sqlx-`.
-const ALIASES: &str = "default,sqlite,postgres,postgres-wal,mysql";
+const EACH_FEATURE: [&str; 2] = ["--each-feature", "--exclude-all-features"];
 /// Features without public items, so their documentation has no other links.
-const WITHOUT_DOCS: &str = "default,sqlite,postgres,postgres-wal,mysql,sqlx-sqlite,sqlx-postgres,sqlx-mysql,\
+const WITHOUT_DOCS: &str = "--exclude-features=sqlx-sqlite,sqlx-postgres,sqlx-mysql,\
                             kafka-tls,opentelemetry,reqwest,schemars";
 
 /// Most of the time, a check compiles the runtime on one core. So the runtime's own checks run beside the others.
@@ -51,7 +45,6 @@ fn check_runtime(workspace: &Workspace, hack: impl Fn(&str) -> Result<Command>) 
     clippy
         .args(["--package", RUNTIME])
         .args(EACH_FEATURE)
-        .arg(ALIASES)
         .args(DENY_WARNINGS);
     doc.args(["--package", RUNTIME, "--no-deps"])
         .args(EACH_FEATURE)
@@ -90,7 +83,7 @@ fn check_others(
             let mut hack = hack("clippy")?;
             hack.args(["--workspace", "--ignore-private"]);
             hack.args(["--exclude", RUNTIME, "--exclude", "outbox-cli"]);
-            outcome_of(hack.args(EACH_FEATURE).arg(ALIASES).args(DENY_WARNINGS))
+            outcome_of(hack.args(EACH_FEATURE).args(DENY_WARNINGS))
         },
     )?;
     // Its other features only enable those of the runtime.

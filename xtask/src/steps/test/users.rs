@@ -53,9 +53,9 @@ pub(super) fn steps(workspace: &Workspace, report: &mut Report) -> Result<()> {
         return Ok(());
     }
     user.forget_own_builds()?;
-    report.step("cargo install, without brokers", || user.install(""))?;
+    report.step("cargo install, without brokers", || user.install("sqlite"))?;
     report.step("cargo install, with brokers", || {
-        user.install("nats,kafka,rabbitmq,redis")
+        user.install("sqlite,postgres,nats,kafka,rabbitmq,redis")
     })?;
     report.step("the quick start's program, from git", || {
         user.run_quick_start(&format!("git = {:?}", user.url()), "")
@@ -231,7 +231,8 @@ impl User<'_> {
         );
         let workspace = "[workspace]\nresolver = \"3\"\nmembers = [\"outbox-*\"]\n";
         fs::write(folder.join("Cargo.toml"), [workspace, &patch].concat())?;
-        succeed(self.cargo(&folder).args(["check", "--workspace"]))?;
+        let check = ["check", "--workspace", "--features=outbox-cli/sqlite"];
+        succeed(self.cargo(&folder).args(check))?;
         let macros = unpacked("outbox-macros");
         let patch = format!("[patch.crates-io]\noutbox-macros = {{ path = {macros:?} }}\n");
         self.run_quick_start(&format!("path = {runtime:?}"), &patch)

@@ -1,12 +1,10 @@
 //! Text for people and JSON for scripts. All output passes this module, which hides passwords and escapes invisible
 //! characters.
 
-mod command_names;
 mod json;
 mod payload;
 mod table;
 mod text;
-mod wrap;
 
 use std::fmt::Display;
 use std::io::{self, IsTerminal, Write};
@@ -23,9 +21,8 @@ use serde::Serialize;
 pub(crate) use self::payload::{payload_fields, with_payload};
 pub(crate) use self::text::Text;
 
-/// The width of a terminal that reports none, and of the help in a pipe.
+/// The width of a terminal that reports none.
 const DEFAULT_WIDTH: usize = 80;
-const MIN_WIDTH: usize = 20;
 /// `--show-payload` prints these fields as they are stored.
 const PAYLOAD_FIELDS: [&str; 3] = ["payload", "headers", "state"];
 
@@ -70,38 +67,18 @@ fn safe_field(name: &str, value: &str) -> String {
     }
 }
 
-/// Returns `None` for a pipe or a file.
-fn terminal_width(stream: &Term) -> Option<usize> {
-    let width = stream.size_checked().map(|(_, columns)| columns.into());
-    let width = width.or_else(|| std::env::var("COLUMNS").ok()?.parse().ok());
-    stream
-        .is_term()
-        .then(|| width.unwrap_or(DEFAULT_WIDTH).max(MIN_WIDTH))
+/// The room for a table. A pipe or a file has no limit.
+fn width_of(stream: &Term) -> usize {
+    match stream.size_checked() {
+        Some((_, columns)) => columns.into(),
+        None if stream.is_term() => DEFAULT_WIDTH,
+        None => usize::MAX,
+    }
 }
 
 /// Prints one line of JSON.
 pub(crate) fn print_json(value: &impl Serialize) -> Result<()> {
     print(&json::line(value)?)
-}
-
-/// Prints the help, the version or an error of clap.
-///
-/// clap's feature `wrap_help` would not wrap errors, and adds dependencies to each program that mounts the command.
-pub(crate) fn print_usage(usage: &clap::Error) {
-    let width = match usage.use_stderr() {
-        true => terminal_width(&Term::stderr()).unwrap_or(usize::MAX),
-        false => terminal_width(&Term::stdout()).unwrap_or(DEFAULT_WIDTH),
-    };
-    let mut text = String::new();
-    for line in usage.render().ansi().to_string().lines() {
-        let indent = wrap::hanging_indent(line, width);
-        text += &(wrap::prose(line, indent, width).join("\n") + "\n");
-    }
-    // Nothing can report a failure.
-    let _ = match usage.use_stderr() {
-        true => anstream::stderr().write_all(text.as_bytes()),
-        false => anstream::stdout().write_all(text.as_bytes()),
-    };
 }
 
 /// Prints trusted text. A closed pipe, as after `| head`, is not an error.

@@ -7,7 +7,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, ArgMatches, Args, Command, CommandFactory, Error, FromArgMatches, Parser};
 use outbox_runtime::inspect::text::{hide_passwords, is_invisible};
 
-use crate::output::{print_usage, safe};
+use crate::output::safe;
 use crate::{Arguments, Cli};
 
 /// The id of the arguments that another program's parser passes on unread.
@@ -29,10 +29,7 @@ impl Parser for Cli {
         I: IntoIterator<Item = T>,
         T: Into<OsString> + Clone,
     {
-        Self::try_parse_from(arguments).unwrap_or_else(|error| {
-            print_usage(&error);
-            std::process::exit(error.exit_code())
-        })
+        Self::try_parse_from(arguments).unwrap_or_else(|error| error.exit())
     }
 
     fn try_parse_from<I, T>(arguments: I) -> Result<Self, Error>

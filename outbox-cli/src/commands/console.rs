@@ -81,7 +81,7 @@ fn access(operator: Option<&str>, show_payload: bool) -> Access {
 
 impl Report for Started<'_> {
     fn write(&self, text: &mut Text) {
-        text.unwrapped(self.url);
+        text.line(self.url);
         text.line("Open this URL in a browser. Ctrl-C stops the console.");
     }
 }

@@ -166,8 +166,8 @@ impl Report for Migrated {
         }
         for Migration { version, name, sql } in &self.migrations {
             if self.dry_run {
-                text.unwrapped(&format!("-- Migration {version}: {name}"));
-                sql.lines().for_each(|line| text.unwrapped(line));
+                text.line(format!("-- Migration {version}: {name}"));
+                sql.lines().for_each(|line| text.line(line));
             } else {
                 text.line(format!("Applied migration {version}: {name}"));
             }

@@ -108,7 +108,7 @@ pub(super) fn write_search_limit(text: &mut Text, limit: &SearchLimit) {
     text.line(&limit.problem);
     if let Some(sql) = &limit.create_index {
         text.line("An index covers all events, but each commit pays for it:");
-        text.unwrapped(&format!("  {sql}"));
+        text.line(format!("  {sql}"));
     }
 }
 

@@ -1,72 +1,52 @@
-//! Aligns tables and fields within a width.
+//! Aligns tables and fields.
 
-use super::wrap::{self, columns};
+use unicode_width::UnicodeWidthStr;
 
 const GAP: usize = 2;
-/// The last column is wrapped in its place if it has at least this width.
-const MIN_WRAPPED: usize = 30;
 
-/// Returns the lines of the header and those of the rows. The columns that don't fit become fields below each row.
+/// Returns the header and the lines of the rows. The columns that don't fit `width` become fields below each row, but
+/// the first one always stays.
 pub(super) fn table(
     header: &[String],
     rows: &[Vec<String>],
     width: usize,
-) -> (Vec<String>, Vec<String>) {
-    let mut widths = Vec::from_iter(header.iter().map(|name| columns(name)));
+) -> (String, Vec<String>) {
+    let mut widths = Vec::from_iter(header.iter().map(|name| name.width()));
     for row in rows {
         for (widest, cell) in widths.iter_mut().zip(row) {
-            *widest = columns(cell).max(*widest);
+            *widest = cell.width().max(*widest);
         }
     }
-    let (mut shown, mut used) = (0, 0);
-    for &column in &widths {
-        let is_last = shown + 1 == widths.len();
-        if used
-            + if is_last {
-                column.min(MIN_WRAPPED)
-            } else {
-                column
-            }
-            > width
-        {
-            break;
-        }
-        (shown, used) = (shown + 1, used + column + GAP);
+    while widths.len() > 1 && widths.iter().sum::<usize>() + GAP * (widths.len() - 1) > width {
+        widths.pop();
     }
-    widths.truncate(shown);
     let mut lines = Vec::new();
     for row in rows {
-        if shown == 0 && !lines.is_empty() {
-            lines.push(String::new());
-        }
-        lines.extend(aligned(row, &widths, width));
-        let others = header.iter().cloned().zip(row.iter().cloned()).skip(shown);
+        lines.push(aligned(row, &widths));
+        let cells = header.iter().cloned().zip(row.iter().cloned());
+        let others = cells.skip(widths.len());
         let others = Vec::from_iter(others.filter(|(_, value)| !matches!(&**value, "" | "-")));
-        lines.extend(fields(&others, if shown == 0 { "" } else { "  " }, width));
+        lines.extend(fields(&others, "  "));
     }
     let titles = Vec::from_iter(header.iter().map(|name| name.to_uppercase()));
-    (aligned(&titles, &widths, width), lines)
+    (aligned(&titles, &widths), lines)
 }
 
-pub(super) fn fields(fields: &[(String, String)], margin: &str, width: usize) -> Vec<String> {
-    let widest = fields.iter().map(|(name, _)| columns(name)).max();
+pub(super) fn fields(fields: &[(String, String)], margin: &str) -> Vec<String> {
+    let widest = fields.iter().map(|(name, _)| name.width()).max();
     let widths = [margin.len() + widest.unwrap_or_default() + 1, 0];
-    let lines = fields.iter().flat_map(|(name, value)| {
-        aligned(&[format!("{margin}{name}:"), value.clone()], &widths, width)
-    });
+    let lines = fields
+        .iter()
+        .map(|(name, value)| aligned(&[format!("{margin}{name}:"), value.clone()], &widths));
     lines.collect()
 }
 
-/// Pads the cells that have a width, and wraps the last of them.
-fn aligned(cells: &[String], widths: &[usize], width: usize) -> Vec<String> {
-    let (mut line, mut indent) = (String::new(), 0);
+/// Pads the cells that have a width, and leaves out the others.
+fn aligned(cells: &[String], widths: &[usize]) -> String {
+    let mut line = String::new();
     for (cell, column) in cells.iter().zip(widths) {
-        indent = columns(&line);
         line += cell;
-        line += &" ".repeat((column + GAP).saturating_sub(columns(cell)));
+        line += &" ".repeat((column + GAP).saturating_sub(cell.width()));
     }
-    match widths {
-        [] => Vec::new(),
-        _ => wrap::prose(line.trim_end(), indent, width),
-    }
+    line.trim_end().to_owned()
 }

@@ -5,18 +5,16 @@ use anyhow::Result;
 use console::Term;
 use outbox_runtime::inspect::Finding;
 
-use super::{Severity, safe, safe_field, table, terminal_width, wrap};
+use super::{Severity, safe, safe_field, table, width_of};
 
 /// Output for people.
 ///
-/// All methods escape invisible characters and hide passwords. On a terminal, the text has colours and fits the width.
-/// A pipe receives whole lines.
+/// All methods escape invisible characters and hide passwords. On a terminal, the text has colours.
 #[derive(Default)]
 pub(crate) struct Text(Vec<Block>);
 
 enum Block {
     Line(Style, String),
-    Unwrapped(String),
     Fields(Vec<(String, String)>),
     Table(Vec<String>, Vec<Vec<String>>),
 }
@@ -24,11 +22,6 @@ enum Block {
 impl Text {
     pub(crate) fn line(&mut self, line: impl Display) {
         self.styled(Style::new(), line);
-    }
-
-    /// A line of code, whose meaning a line break would change.
-    pub(crate) fn unwrapped(&mut self, line: &str) {
-        self.0.push(Block::Unwrapped(safe(line)));
     }
 
     pub(crate) fn heading(&mut self, title: impl Display) {
@@ -70,7 +63,7 @@ impl Text {
         self.0.push(Block::Fields(fields.collect()));
     }
 
-    /// A table, or "none" if it has no rows. The columns that don't fit appear below each row.
+    /// A table, or "none" if it has no rows. The columns that don't fit the terminal appear below each row.
     pub(crate) fn table<const N: usize>(
         &mut self,
         header: [&str; N],
@@ -115,23 +108,25 @@ impl Text {
     }
 
     pub(super) fn render(&self, stream: &Term) -> String {
-        let width = terminal_width(stream).unwrap_or(usize::MAX);
         let mut text = String::new();
-        let mut add = |style: Style, lines: Vec<String>| {
-            for line in lines {
-                // Writing to a `String` never fails.
-                let _ = writeln!(text, "{style}{line}{style:#}");
-            }
+        let mut add = |style: Style, line: &str| {
+            // Writing to a `String` never fails.
+            let _ = writeln!(text, "{style}{line}{style:#}");
         };
         for block in &self.0 {
             match block {
-                Block::Line(style, line) => add(*style, wrap::line(line, width)),
-                Block::Unwrapped(line) => add(Style::new(), vec![line.clone()]),
-                Block::Fields(fields) => add(Style::new(), table::fields(fields, "", width)),
+                Block::Line(style, line) => add(*style, line),
+                Block::Fields(fields) => {
+                    for line in table::fields(fields, "") {
+                        add(Style::new(), &line);
+                    }
+                }
                 Block::Table(header, rows) => {
-                    let (header, rows) = table::table(header, rows, width);
-                    add(Style::new().dimmed(), header);
-                    add(Style::new(), rows);
+                    let (header, rows) = table::table(header, rows, width_of(stream));
+                    add(Style::new().dimmed(), &header);
+                    for row in rows {
+                        add(Style::new(), &row);
+                    }
                 }
             }
         }

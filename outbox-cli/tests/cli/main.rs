@@ -48,4 +48,3 @@ mod tenants;
 mod terminal;
 mod urls;
 mod verdicts;
-mod wrapping;

@@ -38,10 +38,7 @@ async fn on_terminal(databases: &str, arguments: &str) -> String {
     child.wait().await.unwrap();
     assert!(!text.is_empty(), "{arguments}");
     for line in text.lines() {
-        assert!(
-            line.chars().count() <= 80 && !line.contains(is_invisible),
-            "{arguments}:\n{text}"
-        );
+        assert!(!line.contains(is_invisible), "{arguments}:\n{text}");
     }
     text
 }
@@ -156,7 +153,7 @@ async fn errors_and_prompts_escape_invisible_characters() {
 }
 
 #[tokio::test]
-async fn a_terminal_gets_the_same_values_as_a_pipe_within_its_width() {
+async fn a_terminal_gets_the_same_values_as_a_pipe() {
     let fixture = Release::FORMAT_2.restore::<Sqlite>().await;
     let url = &format!("a-service-with-a-long-name={}", fixture.url);
     for arguments in ["status", "messages causes", "calls list", "status --help"] {
@@ -171,33 +168,26 @@ async fn a_terminal_gets_the_same_values_as_a_pipe_within_its_width() {
             assert!(screen.contains(word), "no {word} in:\n{screen}");
         }
     }
-    let piped = outbox(url, "calls list").await.stdout;
-    assert!(piped.lines().any(|line| line.len() > 80));
 }
 
-mod slow {
-    use clap::CommandFactory;
-
-    use super::*;
-
-    #[tokio::test]
-    async fn all_commands_and_their_help_fit() {
-        let fixture = Release::FORMAT_2.restore::<Sqlite>().await;
-        let url = &format!("shop={}", fixture.url);
-        let released = include_str!("../../../tests/released/280930b/command-fields.txt");
-        for (arguments, _) in released.lines().map(|line| line.split_once(": ").unwrap()) {
-            // A line break would change its SQL.
-            if !arguments.contains("--plan") {
-                on_terminal(url, arguments).await;
-            }
-        }
-        let mut commands = vec![(String::new(), outbox_cli::Cli::command())];
-        while let Some((path, command)) = commands.pop() {
-            for flag in ["-h", "--help"] {
-                on_terminal("", &format!("{path} {flag}")).await;
-            }
-            let below = command.get_subcommands();
-            commands.extend(below.map(|one| (format!("{path} {}", one.get_name()), one.clone())));
-        }
-    }
+#[tokio::test]
+async fn the_columns_that_do_not_fit_a_terminal_appear_below_their_row() {
+    let fixture = Release::FORMAT_2.restore::<Sqlite>().await;
+    let url = &format!("a-service-with-a-long-name={}", fixture.url);
+    let header = |text: &str| {
+        let is_header = |line: &&str| !line.is_empty() && !line.contains(char::is_lowercase);
+        text.lines().find(is_header).unwrap().to_owned()
+    };
+    let screen = on_terminal(url, "calls list").await;
+    let (shown, whole) = (
+        header(&screen),
+        header(&outbox(url, "calls list").await.stdout),
+    );
+    assert!(shown.len() <= 80 && whole.len() > 80, "{screen}");
+    let moved = whole.strip_prefix(&shown).unwrap().to_lowercase();
+    let mut moved = moved.split("  ").map(str::trim);
+    assert!(
+        moved.any(|name| screen.contains(&format!("\n  {name}:"))),
+        "{screen}"
+    );
 }

@@ -104,7 +104,7 @@ fn only_value<'a>(headers: &'a HeaderMap, name: &HeaderName) -> Option<&'a str> 
 
 impl Report for Listening {
     fn write(&self, text: &mut Text) {
-        text.unwrapped(&format!("http://{}/", self.address));
+        text.line(format!("http://{}/", self.address));
         text.line(
             "Each request needs the header X-Outbox-Secret, and the header with the user's name.",
         );

@@ -46,6 +46,12 @@ impl Release {
         postgres: include_str!("../released/3cad16b8/postgres.sql"),
     };
 
+    /// Version 0.1.28. On PostgreSQL, its tables are in the schema `messaging` too.
+    pub const FORMAT_7: Self = Self {
+        sqlite: include_str!("../released/8b12360b/sqlite.sql"),
+        postgres: include_str!("../released/8b12360b/postgres.sql"),
+    };
+
     /// Restores a copy, and does not migrate it.
     pub async fn restore<DB: TestDatabase>(self) -> Fixture<DB> {
         self.restore_as(&Names::default()).await

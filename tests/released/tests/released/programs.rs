@@ -12,6 +12,7 @@ on_each_database!(
     the_fourth_program_drains_its_database,
     the_fifth_program_drains_its_database,
     the_sixth_program_drains_its_database,
+    the_seventh_program_drains_its_database,
     only_an_upgraded_database_keeps_everything_by_default,
 );
 
@@ -141,6 +142,12 @@ async fn the_fifth_program_drains_its_database<DB: TestDatabase>() {
 async fn the_sixth_program_drains_its_database<DB: TestDatabase>() {
     let fixture = Release::FORMAT_6.restore::<DB>().await;
     run(env!("CARGO_BIN_EXE_v6_program"), &["read", &fixture.url]).await;
+}
+
+/// It has jobs in each state, and messages that are parked for many reasons. A rate limit makes it take a minute.
+async fn the_seventh_program_drains_its_database<DB: TestDatabase>() {
+    let fixture = Release::FORMAT_7.restore::<DB>().await;
+    run(env!("CARGO_BIN_EXE_v7_program"), &["read", &fixture.url]).await;
 }
 
 /// Returns the URL of a copy. MariaDB and MySQL lack each other's collation, so each has its own dump.

@@ -126,9 +126,10 @@ mod tests {
             let what = "from the outbox to a saved aggregate, grouped".to_owned();
             Comparison::new(what, peer.to_owned(), "", Goal::More, &[8.0], &[rate]).unwrap()
         });
-        assert!(headlines(&all).ends_with("| fast | 2.00 |"));
         assert_eq!(answers(&all).len(), 1);
-        assert!(!tables(&answers(&all)).contains("slow"));
+        let shown = tables(&answers(&all));
+        assert!(shown.contains("| fast ") && shown.contains("| 2.00 "));
+        assert!(!shown.contains("slow"));
     }
 
     fn row(what: &str, against: &str) -> Comparison {
@@ -137,11 +138,11 @@ mod tests {
     }
 
     #[test]
-    fn the_readme_begins_with_its_listings() {
+    fn the_readme_has_the_marked_rows_in_their_order() {
         let table = headlines(&[
             row("relay, drain 9 rows", "SKIP LOCKED, DELETE"),
-            row("a handler with own SQL", "by hand"),
             row("send a backlog of mails", "a worker by hand"),
+            row("a handler with own SQL and an event", "by hand"),
             row("load, save and raise", "by hand"),
             row("commit, one event, 8 connections", "BEGIN, COMMIT"),
         ]);
@@ -149,9 +150,8 @@ mod tests {
         let expected = [
             "| commit an aggregate with an event",
             "| handler with an aggregate",
+            "| own SQL and an event",
             "| mail as an external call",
-            "| handler with its own SQL",
-            "| relay a backlog",
         ];
         assert_eq!(Vec::from_iter(labels.skip(2)), expected);
     }

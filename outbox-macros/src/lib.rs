@@ -360,7 +360,7 @@ pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStr
 /// | `on_unknown = ..` | What happens after a timeout, a crash or `CallError::Unknown`; see below. | required |
 /// | `timeout = "10s"` | The timeout of a request, with the unit `ms`, `s`, `m`, `h` or `d`. After a crash, the call continues when twice this time has passed, and with `repeat` within 30 s. | 20 seconds |
 /// | `concurrency = 4` | Maximum number of requests at the same time in each instance, from 1 to 1,000. | 16 |
-/// | `rate_limit = "10/s"` | Maximum rate of the requests of all instances, from `1/d` to `10000/s`; also `300/5m`. The burst is two requests and those of half a second. | no limit |
+/// | `rate_limit = "10/s"` | Maximum rate of the requests of all instances, from `1/d` to `10000/s`; also `300/5m`. The burst is at most two requests and those of half a second. | no limit |
 /// | `handler`, `handler(key = "{event.order_id}")` | Generates an empty handler for a call whose answer is `()`, such as an e-mail. Alone, it makes one call for each message. It takes the arguments of `#[idempotent_handler]` except `sequence` and `expires_after`; the default `consumer` is the call's `name`. | you write a handler with `after` |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///

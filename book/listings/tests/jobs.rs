@@ -137,12 +137,12 @@ fn with_imports(app: App<sqlx::Postgres>) -> App<sqlx::Postgres> {
 }
 // ANCHOR_END: app
 
+// ANCHOR: use_it
 pub fn app(outbox: &db::Outbox) -> anyhow::Result<App<sqlx::Postgres>> {
-    let app = App::new(outbox.clone());
-    // ANCHOR: use_it
+    let app = App::new(outbox.clone()); // keep your states and your schedule here
     Ok(with_imports(app))
-    // ANCHOR_END: use_it
 }
+// ANCHOR_END: use_it
 
 /// Lines with the word ANCHOR are not copied to the page. The reader's `#[sqlx::test]` runs the migration.
 mod test_of_the_page {

@@ -41,7 +41,6 @@ async fn run(outbox: Outbox<Postgres>, subcommand: Option<&str>) -> anyhow::Resu
     }
 }
 
-// ANCHOR: check
 async fn check(outbox: &Outbox<Postgres>) -> anyhow::Result<()> {
     let report = outbox
         .check_aggregates(MessageContext::new(), Order::check_rules)
@@ -50,7 +49,6 @@ async fn check(outbox: &Outbox<Postgres>) -> anyhow::Result<()> {
     anyhow::ensure!(report.is_ok(), "repair these orders before you deploy");
     Ok(())
 }
-// ANCHOR_END: check
 // ANCHOR_END: subcommand
 
 // ANCHOR: tenants

@@ -4,7 +4,7 @@
 //! with a timeout of an hour would then wait for two hours. So a job has a short claim, which its instance renews.
 //!
 //! Of the 25 s of that claim, the instance renews it after 5. If it has not succeeded after 20, it cancels the request. So the
-//! request has ended before another instance can claim the call. `docs/decisions/jobs.md` has the rare cases.
+//! request has ended before another instance can claim the call. `book/src/reference/external-calls.md` has the rare cases.
 
 use std::collections::{BTreeSet, HashMap};
 use std::convert::Infallible;

@@ -1,4 +1,4 @@
-//! The listing of the recipe for debouncing.
+//! Debouncing in a handler, also under redelivery and concurrent edits.
 
 use std::time::Duration;
 
@@ -14,7 +14,6 @@ pub struct SummaryRequested {
     pub customer_id: i64,
 }
 
-// ANCHOR: debounce
 #[domain_event(version = 1, key = "{customer_id}")]
 pub struct EditsEnded {
     pub customer_id: i64,
@@ -34,7 +33,6 @@ async fn request(event: Envelope<EditsEnded>, uow: &mut UnitOfWork<'_, Postgres>
     let customer_id = event.customer_id;
     uow.raise(SummaryRequested { customer_id })
 }
-// ANCHOR_END: debounce
 
 /// The customers of all summaries, after more time has passed.
 async fn summaries_after(app: &TestApp<Postgres>, minutes: u64) -> TestResult<Vec<i64>> {

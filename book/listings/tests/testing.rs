@@ -272,7 +272,6 @@ async fn a_mail_is_given_up_after_a_day(pool: PgPool) -> anyhow::Result<()> {
 // ANCHOR_END: dead
 
 #[ignore = "needs PostgreSQL"]
-// ANCHOR: attempts
 #[sqlx::test]
 async fn a_mail_is_given_up_after_five_attempts(pool: PgPool) -> anyhow::Result<()> {
     let provider = FakeProvider::failing(u32::MAX);
@@ -289,7 +288,6 @@ async fn a_mail_is_given_up_after_five_attempts(pool: PgPool) -> anyhow::Result<
     assert_eq!(dead_letters.count(&ParkedFilter::new()).await?, 1);
     Ok(())
 }
-// ANCHOR_END: attempts
 
 // ANCHOR: final_failure
 #[external_call(

@@ -104,7 +104,8 @@ async fn retries_count_but_dead_letters_and_pauses_do_not<DB: TestDatabase>(fixt
         )
         .await;
     app.shutdown().await.unwrap();
-    let past = fixture.outbox.activity(HOUR, 1).await.unwrap()[0].consumers["parcel.mail"];
+    let past =
+        fixture.outbox.operations().activity(HOUR, 1).await.unwrap()[0].consumers["parcel.mail"];
     assert_eq!(past.handled_per_second, 1.0 / 3600.0);
     age(&fixture, PARKED_TIMES).await;
     outbox(url, "status")
@@ -273,7 +274,7 @@ mod slow {
             }
             gate.send_replace(true);
             eventually!(outbox(&fixture.url, "status").await.code == 0);
-            let past = fixture.outbox.activity(HOUR, 1).await.unwrap()[0].consumers["parcel.mail"];
+            let past = fixture.outbox.operations().activity(HOUR, 1).await.unwrap()[0].consumers["parcel.mail"];
             assert_eq!(
                 (past.delay >= HOUR, past.handled_per_second),
                 (has_table, 1.0 / 3600.0)

@@ -153,8 +153,9 @@ pub async fn listed<DB: TestDatabase>(
     limit: u32,
 ) -> Vec<i64> {
     let (mut positions, mut after) = (Vec::new(), None);
+    let operations = fixture.outbox.operations();
     loop {
-        let page = fixture.outbox.list_events(&filter, after.as_ref(), limit);
+        let page = operations.list_events(&filter, after.as_ref(), limit);
         let page = page.await.unwrap();
         positions.extend(page.events.iter().map(|event| event.position.unwrap_or(0)));
         let Some(next) = page.next else {
@@ -214,7 +215,12 @@ async fn events_are_listed_by_state_in_pages<DB: TestDatabase>(fixture: Fixture<
 
 /// The published events, the backlog, and the delay in hours of each of six intervals of ten days.
 async fn activity<DB: TestDatabase>(fixture: &Fixture<DB>) -> Vec<(u64, u64, Option<u64>)> {
-    let points = fixture.outbox.activity(1_440 * HOUR, 6).await.unwrap();
+    let points = fixture
+        .outbox
+        .operations()
+        .activity(1_440 * HOUR, 6)
+        .await
+        .unwrap();
     assert!(points.is_sorted_by_key(|point| point.at));
     let summary = |point: &ActivityPoint| {
         let published = (point.published_per_second * 864_000.0).round() as u64;
@@ -277,7 +283,7 @@ async fn activity_shows_an_outage_of_the_relay<DB: TestDatabase>(fixture: Fixtur
         (Duration::ZERO, 1),
         (Duration::MAX, 1),
     ] {
-        let refused = fixture.outbox.activity(window, points).await;
+        let refused = fixture.outbox.operations().activity(window, points).await;
         assert!(matches!(refused, Err(Error::OutOfRange { .. })));
     }
 }

@@ -127,13 +127,20 @@ async fn no_read_scans_a_table_on_postgres() {
         all().correlation_id("request-7"),
     ] {
         let deep = "4000".parse().unwrap();
-        outbox.list_events(&filter, Some(&deep), 20).await.unwrap();
+        outbox
+            .operations()
+            .list_events(&filter, Some(&deep), 20)
+            .await
+            .unwrap();
         check(&format!("{filter:?}")).await;
     }
     assert_eq!(services.trace("request-7").await.steps.len(), 5);
     check("a trace").await;
     let window = Duration::from_secs(7_200);
-    assert_eq!(outbox.activity(window, 6).await.unwrap().len(), 6);
+    assert_eq!(
+        outbox.operations().activity(window, 6).await.unwrap().len(),
+        6
+    );
     check("the activity").await;
     let dead = ParkedFilter::new;
     for filter in [
@@ -172,7 +179,11 @@ mod slow {
     ) {
         fixture.run_sql(&events::<DB>(210_000)).await;
         let filter = || EventFilter::new().correlation_id("request-1");
-        let page = fixture.outbox.list_events(&filter(), None, 1).await;
+        let page = fixture
+            .outbox
+            .operations()
+            .list_events(&filter(), None, 1)
+            .await;
         let millis = page.unwrap().events[0].occurred_at.unix_timestamp() * 1_000;
         let (timed, random) = (format!("{millis:012x}70008{:015}", 0), "4".repeat(32));
         for (id, message_id) in [(9, &timed), (10, &random)] {
@@ -201,7 +212,12 @@ mod slow {
             assert_eq!(trace.correlation_id, "request-2");
             assert_eq!(trace.search_limits, []);
         }
-        let page = fixture.outbox.list_events(&old(), None, 9).await.unwrap();
+        let page = fixture
+            .outbox
+            .operations()
+            .list_events(&old(), None, 9)
+            .await
+            .unwrap();
         assert_eq!((page.events.len(), page.next), (5, None));
         assert_eq!(listed(&fixture, old(), 2).await, [14, 13, 12, 11, 10]);
 

@@ -242,7 +242,13 @@ async fn check_finds_a_damaged_schema_and_a_wrong_clock<DB: TestDatabase>(fixtur
     let hour = Duration::from_secs(3600);
     for time in [SystemTime::now() - hour, SystemTime::now() + hour] {
         let wrong = Outbox::builder("test", fixture.pool.clone()).clock(Clock::new(move || time));
-        let check = wrong.build().unwrap().check_database().await.unwrap();
+        let check = wrong
+            .build()
+            .unwrap()
+            .operations()
+            .check_database()
+            .await
+            .unwrap();
         assert!(codes(&json!(check)).contains(&"clock"));
     }
 }

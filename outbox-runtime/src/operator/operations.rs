@@ -71,8 +71,9 @@ impl Services {
 
 /// The outbox of a service on any database, from [`Outbox::operations`].
 ///
-/// A tool can keep the services of different databases in one list, and needs no type parameters. Each method has the
-/// errors and the cancel safety of the item that it links to. A change with a [`Mode`] has a dry run.
+/// A tool can keep the services of different databases in one list, and needs no type parameters. A change with a
+/// [`Mode`] has a dry run. Each method fails if the database does, or if an argument is out of its range. One that only
+/// reads is cancel safe. One that refers to another item has the errors and the cancel safety of that item.
 ///
 /// The trait is sealed, and a release can add methods.
 ///
@@ -109,12 +110,18 @@ pub trait Operations: HasService + Debug + Send + Sync {
         self.__service().status().await
     }
 
-    /// See [`Outbox::check_database`].
+    /// Checks the schema, the privileges of the pool's role, the server's settings and its clock. It also works
+    /// without the tables, and without privileges.
+    ///
+    /// Cancel safe: its only write is one transaction, which stores an [incident](crate::incidents) of reused ids.
     async fn check_database(&self) -> Result<DatabaseCheck, Error> {
         self.__service().check_database().await
     }
 
-    /// See [`Outbox::list_events`].
+    /// Lists events without their payloads, the last written first. `limit` is their maximum number, 1 to 1,000.
+    ///
+    /// A page reads at most 100,000 events for a condition without an index. It can then be short or empty although it
+    /// has a [`next`](EventPage::next) one.
     async fn list_events(
         &self,
         filter: &EventFilter,
@@ -132,17 +139,19 @@ pub trait Operations: HasService + Debug + Send + Sync {
         self.__service().show_event(id).await
     }
 
-    /// See [`Outbox::activity`].
+    /// Estimates backlog, delay and throughput at `points` times, 1 to 1,000, in the last `window`, 1 second to 366 days.
+    /// The oldest point is first, and the last one is the present. [`ActivityPoint`] has the limits of the estimate.
     async fn activity(&self, window: Duration, points: u32) -> Result<Vec<ActivityPoint>, Error> {
         self.__service().activity(window, points).await
     }
 
-    /// See [`Outbox::known_names`].
+    /// Reads the names of all handlers, and those in the newest 1,000 events, parked messages and notes, and in 1,000
+    /// sagas.
     async fn known_names(&self) -> Result<KnownNames, Error> {
         self.__service().known_names().await
     }
 
-    /// See [`Outbox::audit`].
+    /// Lists what all operators or one have done, newest first. `limit` is the maximum number of runs, 1 to 10,000.
     async fn audit(
         &self,
         since: OffsetDateTime,
@@ -248,7 +257,7 @@ pub trait Operations: HasService + Debug + Send + Sync {
         mode: Mode,
     ) -> Result<SagaReport, SagasError>;
 
-    /// See [`Sequences::list`](crate::sequences::Sequences::list).
+    /// Lists up to `limit` streams of handlers with `sequence`, 1 to 1,000, by consumer and name.
     #[cfg(feature = "sequences")]
     async fn list_sequences(
         &self,
@@ -258,7 +267,10 @@ pub trait Operations: HasService + Debug + Send + Sync {
         self.__service().list_sequences(filter, limit).await
     }
 
-    /// See [`Sequences::set`](crate::sequences::Sequences::set).
+    /// Sets the last number of a stream, and wakes the messages that are then no longer early. It waits for a running
+    /// handler of the stream, and fails if the stream is unknown. A cancelled call has its whole effect or none.
+    ///
+    /// Messages up to `number` are late afterwards. The next message can come from any aggregate.
     #[cfg(feature = "sequences")]
     async fn set_sequence(
         &self,
@@ -271,7 +283,7 @@ pub trait Operations: HasService + Debug + Send + Sync {
         service.set_sequence(consumer, stream, number, mode).await
     }
 
-    /// See [`Outbox::list_schedules`].
+    /// Lists up to `limit` schedules, 1 to 1,000, in the order of their names, beginning with `from`.
     async fn list_schedules(&self, from: &str, limit: u32) -> Result<Vec<Schedule>, Error> {
         self.__service().list_schedules(from, limit).await
     }
@@ -281,12 +293,17 @@ pub trait Operations: HasService + Debug + Send + Sync {
         self.__service().raise_schedule(name, mode).await
     }
 
-    /// See [`Outbox::end_schedule`].
+    /// Deletes a schedule, and returns it. Its due ticks are not raised; those that were raised are still handled.
+    ///
+    /// Fails if the schedule is unknown, or a running instance declares it. A cancelled call has its whole effect or none.
     async fn end_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError> {
         self.__service().end_schedule(name, mode).await
     }
 
-    /// See [`Outbox::end_tenant_schedules`].
+    /// Deletes all schedules of `raise_every` whose headers name this [tenant](crate::Tenants), and returns their names.
+    /// Fails if the service has no tenants.
+    ///
+    /// Each transaction ends up to 200 schedules. After an error or a cancellation, another call ends the rest.
     async fn end_tenant_schedules(
         &self,
         tenant: &str,
@@ -295,7 +312,12 @@ pub trait Operations: HasService + Debug + Send + Sync {
         self.__service().end_tenant_schedules(tenant, mode).await
     }
 
-    /// See [`Incidents::resolve`](crate::incidents::Incidents::resolve).
+    /// Ends an [incident](crate::incidents) in one transaction. Fails if no such incident is open, or if its cause is
+    /// still there.
+    ///
+    /// After reused ids, a backfill publishes the outbox from its start, in the order of its ids. After a replaced
+    /// slot, it copies the unconfirmed events to the end of the outbox, so they arrive after newer ones. After a
+    /// replay, the consumers apply the decision to its messages, in their order.
     async fn resolve_incident(
         &self,
         kind: IncidentKind,

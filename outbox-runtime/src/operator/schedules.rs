@@ -1,5 +1,5 @@
 //! Lists the schedules of recurring events, raises a tick out of turn, and ends schedules. Start with
-//! [`Outbox::list_schedules`].
+//! [`Operations::list_schedules`](crate::operations::Operations::list_schedules).
 
 mod end;
 
@@ -110,27 +110,6 @@ pub enum ScheduleError {
 }
 
 impl<DB: Backend> Outbox<DB> {
-    /// Lists up to `limit` schedules in the order of their names, beginning with `from`.
-    ///
-    /// ```
-    /// # use outbox_runtime::prelude::*;
-    /// # async fn example<DB: Backend>(outbox: Outbox<DB>) -> Result<()> {
-    /// for schedule in outbox.list_schedules("", 100).await? {
-    ///     println!("{}: {}", schedule.name, schedule.next_at);
-    /// }
-    /// # Ok(())
-    /// # }
-    /// ```
-    ///
-    /// # Errors
-    /// [`Error::OutOfRange`] unless `limit` is 1 to 1,000, [`Error::Database`] if the database fails.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it changes nothing.
-    pub async fn list_schedules(&self, from: &str, limit: u32) -> Result<Vec<Schedule>, Error> {
-        self.inner.list_schedules(from, limit).await
-    }
-
     /// Raises a tick now, in addition to the planned ones. Returns the schedule with that tick as its last one.
     ///
     /// # Errors

@@ -1,4 +1,17 @@
-//! Lists and moves the streams of handlers with `sequence`. Start with [`Sequences`].
+//! Lists and moves the streams of handlers with `sequence`. Start with
+//! [`Operations::list_sequences`](crate::operations::Operations::list_sequences).
+//!
+//! ```
+//! use outbox_runtime::dead_letters::Note;
+//! use outbox_runtime::operations::{Mode, Operations};
+//!
+//! async fn pass_entry(outbox: &dyn Operations) -> Result<(), Box<dyn std::error::Error>> {
+//!     let mode = Mode::Apply(Note::new("ada", "entry 3 was booked by hand")?);
+//!     let change = outbox.set_sequence("ledger.book", "account-7", 3, mode).await?;
+//!     println!("{} message(s) continue", change.next);
+//!     Ok(())
+//! }
+//! ```
 
 use serde::Serialize;
 use time::OffsetDateTime;
@@ -7,33 +20,14 @@ use super::mode::Mode;
 use super::note::Note;
 use crate::service::{Service, store_read};
 use crate::store::{
-    Backend, ConsumerNames, Error, NoteRow, SEQUENCES_MIGRATION, Signal, StreamKey, StreamRequest,
+    ConsumerNames, Error, NoteRow, SEQUENCES_MIGRATION, Signal, StreamKey, StreamRequest,
 };
-use crate::unit_of_work::Outbox;
 
 /// Maximum number of streams in a list, and of the parked messages that are counted for each.
 pub const MAX_LIMIT: u32 = 1_000;
 
 const READING: &str = "reading the streams of consumers";
 const SETTING: &str = "setting the number of a stream";
-
-/// Lists and moves streams, from [`Outbox::sequences`].
-///
-/// ```
-/// # use outbox_runtime::prelude::*;
-/// use outbox_runtime::dead_letters::Note;
-///
-/// async fn pass_entry<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), Box<dyn std::error::Error>> {
-///     let note = Note::new("ada", "entry 3 was booked by hand")?;
-///     let change = outbox.sequences().set("ledger.book", "account-7", 3, note).await?;
-///     println!("{} message(s) continue", change.next);
-///     Ok(())
-/// }
-/// ```
-#[derive(Debug)]
-pub struct Sequences<DB: Backend> {
-    outbox: Outbox<DB>,
-}
 
 /// Selects streams. All conditions must hold. Default: all streams.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -135,74 +129,6 @@ impl StreamFilter {
     pub fn after(mut self, consumer: impl Into<String>, stream: impl Into<String>) -> Self {
         self.after = Some((consumer.into(), stream.into()));
         self
-    }
-}
-
-impl<DB: Backend> Outbox<DB> {
-    /// Lists and moves the streams of handlers with `sequence`.
-    pub fn sequences(&self) -> Sequences<DB> {
-        Sequences {
-            outbox: self.clone(),
-        }
-    }
-}
-
-impl<DB: Backend> Sequences<DB> {
-    /// Lists up to `limit` streams, 1 to 1,000, by consumer and name.
-    ///
-    /// # Errors
-    /// [`SequencesError`] if the limit is invalid, the migration is missing, or the database fails.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it changes nothing.
-    pub async fn list(
-        &self,
-        filter: &StreamFilter,
-        limit: u32,
-    ) -> Result<Vec<StreamSummary>, SequencesError> {
-        self.outbox.inner.list_sequences(filter, limit).await
-    }
-
-    /// Reports what [`set`](Self::set) would do.
-    ///
-    /// # Errors
-    /// The errors of [`set`](Self::set).
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it changes nothing.
-    pub async fn dry_run(
-        &self,
-        consumer: &str,
-        stream: &str,
-        number: i64,
-    ) -> Result<StreamChange, SequencesError> {
-        self.outbox
-            .inner
-            .set_sequence(consumer, stream, number, Mode::DryRun)
-            .await
-    }
-
-    /// Sets the last number of a stream, wakes the messages that are then no longer early, and stores the note. It
-    /// waits for a running handler of the stream.
-    ///
-    /// Messages up to `number` are late afterwards. The next message can come from any aggregate.
-    ///
-    /// # Errors
-    /// [`SequencesError`] if the stream is unknown, the migration is missing, or the database fails.
-    ///
-    /// # Cancel safety
-    /// A cancelled call has its whole effect or none.
-    pub async fn set(
-        &self,
-        consumer: &str,
-        stream: &str,
-        number: i64,
-        note: Note,
-    ) -> Result<StreamChange, SequencesError> {
-        self.outbox
-            .inner
-            .set_sequence(consumer, stream, number, Mode::Apply(note))
-            .await
     }
 }
 

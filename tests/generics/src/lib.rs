@@ -125,8 +125,6 @@ async fn run_apps<DB: Backend>(outbox: &Outbox<DB>) {
 
 async fn operate<DB: Backend>(outbox: &Outbox<DB>) {
     outbox.status().await;
-    outbox.check_database().await;
-    outbox.list_events(any(), any(), any()).await;
     outbox.pause_consumer(any(), any()).await;
     outbox.resume_consumer(any(), any()).await;
     outbox.forget_consumer(any(), any()).await;

@@ -270,7 +270,10 @@ async fn no_odd_row_stops_a_repair<DB: TestDatabase>(fixture: Fixture<DB>) {
     assert_eq!(fixture.requeue(ParkedFilter::new()).await, dead);
     let discard = dead_letters.discard(ParkedFilter::new().parked(), note());
     assert_eq!(discard.finish().await.unwrap().done, 2 * rows);
-    let audit = outbox.audit(OffsetDateTime::UNIX_EPOCH, None, 10).await;
+    let audit = outbox
+        .operations()
+        .audit(OffsetDateTime::UNIX_EPOCH, None, 10)
+        .await;
     assert_eq!(audit.unwrap().len(), 3);
 
     // SQLite stores times in milliseconds.

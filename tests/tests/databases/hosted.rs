@@ -135,6 +135,7 @@ async fn other_engines_are_refused_by_name() {
             outbox.migrate().await.unwrap_err().to_string(),
             problems(app(outbox).broker(InProcessBroker::new())).await[0].to_string(),
             outbox
+                .operations()
                 .check_database()
                 .await
                 .unwrap()
@@ -153,7 +154,13 @@ async fn other_engines_are_refused_by_name() {
 
 /// The problem and the remedy of each finding with this code.
 async fn findings(outbox: &Outbox<Postgres>, code: &str) -> Vec<[String; 2]> {
-    let all = outbox.check_database().await.unwrap().findings.into_iter();
+    let all = outbox
+        .operations()
+        .check_database()
+        .await
+        .unwrap()
+        .findings
+        .into_iter();
     all.filter(|one| one.code == code)
         .map(|one| [one.problem, one.remedy])
         .collect()

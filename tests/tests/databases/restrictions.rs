@@ -61,6 +61,7 @@ async fn the_check_names_a_prepared_transaction() {
     let remedies = async || {
         let findings = fixture
             .outbox
+            .operations()
             .check_database()
             .await
             .unwrap()

@@ -6,6 +6,7 @@ use outbox_runtime::Message;
 use outbox_runtime::broker::InProcessBroker;
 use outbox_runtime::dead_letters::{Note, ParkedFilter};
 use outbox_runtime::incidents::{IncidentKind, Resolution};
+use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::Relay;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
@@ -76,7 +77,7 @@ impl<DB: TestDatabase> Service<DB> {
 }
 
 async fn incidents<DB: TestDatabase>(fixture: &Fixture<DB>) -> Vec<IncidentKind> {
-    let open = fixture.outbox.incidents().list().await.unwrap();
+    let open = fixture.outbox.status().await.unwrap().incidents;
     open.iter().map(|incident| incident.kind).collect()
 }
 
@@ -120,8 +121,12 @@ async fn a_lost_commit_is_reported_until_an_operator_accepts_it<DB: TestDatabase
     service.pay(4).await;
     assert_eq!(balance(&fixture, "a").await, 4);
 
-    let operator = fixture.outbox.incidents();
-    let accept = operator.resolve(IncidentKind::LostCommits, Resolution::Accept, note());
+    let operations = fixture.outbox.operations();
+    let accept = operations.resolve_incident(
+        IncidentKind::LostCommits,
+        Resolution::Accept,
+        Mode::Apply(note()),
+    );
     accept.await.unwrap();
     eventually!(!service.health().contains(ACCEPT));
     assert_eq!(incidents(&fixture).await, []);

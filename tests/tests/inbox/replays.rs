@@ -7,6 +7,7 @@ use outbox_runtime::Message;
 use outbox_runtime::dead_letters::{Note, ParkedFilter};
 use outbox_runtime::inbox::{Consumer, ConsumerOptions, States};
 use outbox_runtime::incidents::{IncidentError, IncidentKind, Resolution};
+use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_runtime::retry::{OnDead, RetryPolicy};
@@ -144,13 +145,14 @@ impl<DB: TestDatabase> Service<DB> {
 
     async fn decide(&self, resolution: Resolution) -> Result<u64, IncidentError> {
         let note = Note::new("ada", "the consumers were deleted").unwrap();
-        let incidents = self.fixture.outbox.incidents();
-        let resolved = incidents.resolve(IncidentKind::Replay, resolution, note);
+        let operations = self.fixture.outbox.operations();
+        let resolved =
+            operations.resolve_incident(IncidentKind::Replay, resolution, Mode::Apply(note));
         Ok(resolved.await?.events)
     }
 
     async fn incidents(&self) -> Vec<IncidentKind> {
-        let open = self.fixture.outbox.incidents().list().await.unwrap();
+        let open = self.fixture.outbox.status().await.unwrap().incidents;
         open.iter().map(|incident| incident.kind).collect()
     }
 

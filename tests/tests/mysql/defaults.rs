@@ -233,6 +233,7 @@ async fn the_check_reports_missing_slots_and_early_visible_commits() {
     let has = async |code| {
         fixture
             .outbox
+            .operations()
             .check_database()
             .await
             .unwrap()

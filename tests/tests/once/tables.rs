@@ -24,7 +24,7 @@ async fn only_begin_once_needs_its_migration<DB: BankDb>(fixture: Fixture<DB>) {
     create_account(&fixture).await;
     let outbox = &fixture.outbox;
     let lacks_tables = async || {
-        let findings = outbox.check_database().await.unwrap().findings;
+        let findings = outbox.operations().check_database().await.unwrap().findings;
         let mut codes = findings.iter().map(|finding| &*finding.code);
         codes.any(|code| ["missing_objects", "not_migrated"].contains(&code))
     };

@@ -149,7 +149,7 @@ async fn a_schedule_is_committed_replaced_and_cancelled<DB: TestDatabase>(fixtur
     app.advance(DAY).await.unwrap();
     put(outbox, "a/b", cron("0 9 * * *", "Asia/Tokyo")).await;
     app.advance(DAY).await.unwrap();
-    let listed = outbox.list_schedules("", 10).await.unwrap();
+    let listed = outbox.operations().list_schedules("", 10).await.unwrap();
     assert_eq!(
         Vec::from_iter(listed.iter().map(|one| &*one.name)),
         ["ReportDue/a%2Fb"]
@@ -248,7 +248,14 @@ async fn a_definition_changes_when_its_last_instance_has_gone<DB: TestDatabase>(
     let release = |expression, customer| {
         app(outbox, "none").recurring("job", cron(expression, "UTC"), due(customer))
     };
-    let stored = async || outbox.list_schedules("", 1).await.unwrap().remove(0);
+    let stored = async || {
+        outbox
+            .operations()
+            .list_schedules("", 1)
+            .await
+            .unwrap()
+            .remove(0)
+    };
     let old = instance(release("0 0 29 2 *", "old")).await;
     let new = instance(release("0 1 29 2 *", "new")).await;
     assert_eq!(stored().await.expression, "0 0 29 2 *");
@@ -305,7 +312,12 @@ async fn an_invalid_row_delays_no_other_and_is_reported<DB: TestDatabase>(fixtur
             .await,
         ["ReportDue/b"]
     );
-    let invalid = outbox.list_schedules("", 1).await.unwrap().remove(0);
+    let invalid = outbox
+        .operations()
+        .list_schedules("", 1)
+        .await
+        .unwrap()
+        .remove(0);
     assert!(
         invalid
             .problem
@@ -352,6 +364,7 @@ async fn an_operator_raises_a_tick_with_a_note<DB: TestDatabase>(fixture: Fixtur
     assert!(ticks.is_sorted() && ticks[0] != ticks[1], "{ticks:?}");
     assert_eq!(ticks[2..], [at("2030-01-02T00:00:00Z")]);
     let audit = outbox
+        .operations()
         .audit(OffsetDateTime::UNIX_EPOCH, None, 10)
         .await
         .unwrap();
@@ -385,7 +398,7 @@ async fn mistakes_are_refused<DB: TestDatabase>(fixture: Fixture<DB>) {
         .shutdown()
         .await
         .unwrap();
-    assert_eq!(outbox.list_schedules("", 1).await.unwrap(), []);
+    assert_eq!(outbox.operations().list_schedules("", 1).await.unwrap(), []);
     let mut uow = outbox.begin(MessageContext::new()).await.unwrap();
     let error = uow.raise_every(due("a"), daily()).await;
     assert!(matches!(error, Err(Error::NotMigrated { needed: 16, .. })));

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::inspect::Services;
+use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
 use outbox_runtime::{Message, Stores};
 use outbox_test_support::eventually;
@@ -188,8 +189,8 @@ async fn an_id_that_is_used_again_is_not_skipped<DB: TestDatabase + Stores<Devic
     .await;
 
     outbox
-        .sequences()
-        .set("board", "a", 0, note())
+        .operations()
+        .set_sequence("board", "a", 0, Mode::Apply(note()))
         .await
         .unwrap();
     assert_eq!(fixture.requeue(ParkedFilter::new()).await, 1);

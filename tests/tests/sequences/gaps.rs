@@ -1,6 +1,7 @@
 //! Early messages, and operators who move their streams.
 
 use outbox_runtime::dead_letters::ParkedFilter;
+use outbox_runtime::operations::Mode;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
 use outbox_runtime::sequences::{SequencesError, StreamFilter};
 use outbox_test_support::eventually;
@@ -84,18 +85,28 @@ async fn a_long_backlog_follows_its_missing_message<DB: TestDatabase>(fixture: F
 async fn an_operator_passes_a_gap<DB: TestDatabase>(fixture: Fixture<DB>) {
     let instance = Instance::start(&fixture.outbox, "ledger", without_retries());
     instance.deliver_numbers(&[1, 3, 5, 6, 8]).await;
-    let sequences = fixture.outbox.sequences();
-    let plan = sequences.dry_run("ledger", "a", 4).await.unwrap();
+    let operations = fixture.outbox.operations();
+    let plan = operations
+        .set_sequence("ledger", "a", 4, Mode::DryRun)
+        .await
+        .unwrap();
     assert_eq!((plan.previous, plan.passed, plan.next), (Some(1), 1, 1));
     assert_eq!(fixture.number("SELECT number FROM inbox_sequence").await, 1);
 
-    assert_eq!(sequences.set("ledger", "a", 4, note()).await.unwrap(), plan);
+    assert_eq!(
+        operations
+            .set_sequence("ledger", "a", 4, Mode::Apply(note()))
+            .await
+            .unwrap(),
+        plan
+    );
     fixture.wait_for(PARKED, 2).await;
     fixture.wait_for(DEAD, 1).await;
     assert_eq!(applied(&fixture).await, [1, 5, 6]);
     assert_causes(&fixture, &["number 3 is late", "number 8 is early"]).await;
     let audit = fixture
         .outbox
+        .operations()
         .audit(OffsetDateTime::UNIX_EPOCH, None, 10)
         .await
         .unwrap();
@@ -103,7 +114,9 @@ async fn an_operator_passes_a_gap<DB: TestDatabase>(fixture: Fixture<DB>) {
     assert_eq!(audit, [("set_sequence", "stream a from 1 to 4: ticket 17")]);
 
     for (consumer, stream) in [("ledger", "b"), ("board", "a")] {
-        let result = sequences.set(consumer, stream, 1, note()).await;
+        let result = operations
+            .set_sequence(consumer, stream, 1, Mode::Apply(note()))
+            .await;
         assert!(
             matches!(result, Err(SequencesError::NotFound { .. })),
             "{result:?}"
@@ -119,9 +132,13 @@ async fn streams_are_listed_in_pages<DB: TestDatabase>(fixture: Fixture<DB>) {
         .deliver(messages.map(|(stream, number)| changed(stream, number)))
         .await;
     instance.stop().await;
-    let (sequences, all) = (fixture.outbox.sequences(), StreamFilter::new);
+    let (operations, all) = (fixture.outbox.operations(), StreamFilter::new);
     let list = async |filter, limit| {
-        let streams = sequences.list(&filter, limit).await.unwrap().into_iter();
+        let streams = operations
+            .list_sequences(&filter, limit)
+            .await
+            .unwrap()
+            .into_iter();
         Vec::from_iter(streams.map(|one| (one.stream, one.number, one.waiting, one.first_waiting)))
     };
     let expected = [
@@ -138,7 +155,7 @@ async fn streams_are_listed_in_pages<DB: TestDatabase>(fixture: Fixture<DB>) {
     );
     assert_eq!(list(all().consumer("board"), 10).await, []);
     assert!(matches!(
-        sequences.list(&all(), 0).await,
+        operations.list_sequences(&all(), 0).await,
         Err(SequencesError::Limit(0))
     ));
 }
@@ -153,8 +170,8 @@ async fn a_renamed_consumer_keeps_its_streams<DB: TestDatabase>(fixture: Fixture
     fixture.wait_for(PARKED, 1).await;
     let change = fixture
         .outbox
-        .sequences()
-        .set("journal", "a", 4, note())
+        .operations()
+        .set_sequence("journal", "a", 4, Mode::Apply(note()))
         .await
         .unwrap();
     assert_eq!((&*change.consumer, change.previous), ("journal", Some(3)));

@@ -2,6 +2,7 @@
 
 use outbox_runtime::Message;
 use outbox_runtime::dead_letters::ParkedFilter;
+use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
 use outbox_tests::{Fixture, TestDatabase, message, on_each_database};
 
@@ -61,8 +62,8 @@ async fn a_stream_without_a_number_belongs_to_one_aggregate<DB: TestDatabase>(
 
     fixture
         .outbox
-        .sequences()
-        .set("board", "a", 0, note())
+        .operations()
+        .set_sequence("board", "a", 0, Mode::Apply(note()))
         .await
         .unwrap();
     fixture

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use outbox_runtime::inbox::Consumer;
+use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Cleaner, Retention};
 use outbox_runtime::sequences::StreamFilter;
@@ -19,7 +20,7 @@ on_each_database!(
 async fn only_handlers_with_a_sequence_need_the_migration<DB: TestDatabase>(fixture: Fixture<DB>) {
     let outbox = &fixture.outbox;
     let lacks_tables = async || {
-        let findings = outbox.check_database().await.unwrap().findings;
+        let findings = outbox.operations().check_database().await.unwrap().findings;
         let mut codes = findings.iter().map(|finding| &*finding.code);
         codes.any(|code| ["missing_objects", "not_migrated"].contains(&code))
     };
@@ -50,8 +51,8 @@ async fn only_handlers_with_a_sequence_need_the_migration<DB: TestDatabase>(fixt
             .unwrap_err()
             .to_string(),
         outbox
-            .sequences()
-            .list(&StreamFilter::new(), 1)
+            .operations()
+            .list_sequences(&StreamFilter::new(), 1)
             .await
             .unwrap_err()
             .to_string(),
@@ -90,8 +91,8 @@ async fn a_prefix_separates_the_streams<DB: TestDatabase>(fixture: Fixture<DB>) 
     instance.deliver_numbers(&[2, 4, 1]).await;
     instance.running.wait_for_handled(2).await;
     other
-        .sequences()
-        .set("ledger", "a", 3, note())
+        .operations()
+        .set_sequence("ledger", "a", 3, Mode::Apply(note()))
         .await
         .unwrap();
     instance.running.wait_for_handled(3).await;

@@ -105,7 +105,7 @@ impl fmt::Display for IncidentKind {
     }
 }
 
-/// How to end an incident. [`Incidents`](crate::incidents::Incidents) has an example.
+/// How to end an incident. The [module](crate::incidents) has an example.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Resolution {

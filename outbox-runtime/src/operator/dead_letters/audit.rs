@@ -7,12 +7,11 @@ use uuid::Uuid;
 use super::error::{DeadLetterError, check_range};
 use super::messages::MAX_COUNT;
 use crate::service::Service;
-use crate::store::{Backend, Error};
-use crate::unit_of_work::Outbox;
+use crate::store::Error;
 
 const READING: &str = "reading the notes of operators";
 
-/// One run of an operator, see [`Outbox::audit`].
+/// One run of an operator, see [`Operations::audit`](crate::operations::Operations::audit).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct AuditEntry {
@@ -49,24 +48,6 @@ pub struct SettledCall {
     pub name: String,
     /// The handler's key, such as `order-17:charge`.
     pub idempotency_key: String,
-}
-
-impl<DB: Backend> Outbox<DB> {
-    /// Lists what all operators or one have done, newest first. `limit` is the maximum number of runs, 1 to 10,000.
-    ///
-    /// # Errors
-    /// [`DeadLetterError`] if an argument is invalid or the database fails.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it changes nothing.
-    pub async fn audit(
-        &self,
-        since: OffsetDateTime,
-        operator: Option<&str>,
-        limit: u32,
-    ) -> Result<Vec<AuditEntry>, DeadLetterError> {
-        self.inner.audit(since, operator, limit).await
-    }
 }
 
 impl Service {

@@ -12,7 +12,7 @@
 //!   filter. Both need a [`Note`] with the operator and the reason. [`dry_run`](DeadLetters::dry_run) reports what
 //!   they would do: it takes the same locks, makes the same checks, and changes nothing.
 //!   [`preview`](DeadLetters::preview) does that for the first messages, and lists the errors and the external calls of all.
-//! - [`Outbox::audit`](crate::Outbox::audit) lists what operators have done.
+//! - [`Operations::audit`](crate::operations::Operations::audit) lists what operators have done.
 //!
 //! [`Outbox::forget_consumer`](crate::Outbox::forget_consumer) ends a consumer that was removed or renamed.
 //!

@@ -9,7 +9,7 @@ use crate::service::Service;
 use crate::store::stored_texts::REPLAY_DETAIL;
 use crate::store::{BrokerKind, Session, from_millis};
 
-/// An open incident. [`Incidents`](super::Incidents) has an example.
+/// An open incident. The [module](crate::incidents) has an example.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Incident {

@@ -4,48 +4,15 @@ use serde::Serialize;
 
 use super::error::IncidentError;
 use super::open::Incident;
-use crate::coordination::incidents::{IncidentKind, READING, Replay, Resolution};
+use crate::coordination::incidents::{IncidentKind, Replay, Resolution};
 use crate::operator::inspect::text::option;
 use crate::operator::mode::Mode;
-use crate::operator::note::Note;
 use crate::service::Service;
-use crate::store::{Backend, BrokerKind, Error, NoteRow, Session, Signal};
-use crate::unit_of_work::Outbox;
+use crate::store::{BrokerKind, Error, NoteRow, Session, Signal};
 
 const RESOLVING: &str = "resolving an incident";
 
-impl<DB: Backend> Outbox<DB> {
-    /// Lists and resolves incidents, such as a restore that has lost commits of handlers.
-    pub fn incidents(&self) -> Incidents<DB> {
-        Incidents {
-            outbox: self.clone(),
-        }
-    }
-}
-
-/// Lists and resolves incidents, from [`Outbox::incidents`].
-///
-/// ```
-/// use outbox_runtime::dead_letters::Note;
-/// use outbox_runtime::incidents::{IncidentKind, Resolution};
-/// use outbox_runtime::prelude::*;
-///
-/// async fn repair<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), Box<dyn std::error::Error>> {
-///     let incidents = outbox.incidents();
-///     for incident in incidents.list().await? {
-///         println!("{}: {}", incident.kind, incident.detail);
-///     }
-///     let note = Note::new("ada", "the slot was lost in a failover")?;
-///     incidents.resolve(IncidentKind::ReplacedSlot, Resolution::Backfill, note).await?;
-///     Ok(())
-/// }
-/// ```
-#[derive(Debug)]
-pub struct Incidents<DB: Backend> {
-    outbox: Outbox<DB>,
-}
-
-/// What resolving an incident did or would do. [`Incidents`] has an example.
+/// What resolving an incident did or would do. The [module](crate::incidents) has an example.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Resolved {
@@ -56,62 +23,6 @@ pub struct Resolved {
     /// For reused ids: the events up to this log id occurred before the last position was stored. They are published,
     /// unless they were scheduled, republished or inserted with an earlier time.
     pub old_up_to: Option<i64>,
-}
-
-impl<DB: Backend> Incidents<DB> {
-    /// Lists the open incidents.
-    ///
-    /// # Errors
-    /// [`Error::Database`] if the database fails.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it only reads.
-    pub async fn list(&self) -> Result<Vec<Incident>, Error> {
-        let mut connection = self.outbox.inner.connection().await?;
-        let open = self.outbox.inner.open_incidents(&mut *connection).await;
-        open.map_err(Error::database(READING))
-    }
-
-    /// Reports what [`resolve`](Self::resolve) would do.
-    ///
-    /// # Errors
-    /// The errors of [`resolve`](Self::resolve).
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it only reads.
-    pub async fn dry_run(
-        &self,
-        kind: IncidentKind,
-        resolution: Resolution,
-    ) -> Result<Resolved, IncidentError> {
-        self.outbox
-            .inner
-            .resolve_incident(kind, resolution, Mode::DryRun)
-            .await
-    }
-
-    /// Ends an incident, and stores the note.
-    ///
-    /// After reused ids, a backfill publishes the outbox from its start, in the order of its ids. After a replaced
-    /// slot, it copies the unconfirmed events to the end of the outbox, so they arrive after newer ones. After a
-    /// replay, the consumers apply the decision to its messages, in their order.
-    ///
-    /// # Errors
-    /// [`IncidentError`] if no such incident is open, if its cause is still there, or if the database fails.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it is one transaction.
-    pub async fn resolve(
-        &self,
-        kind: IncidentKind,
-        resolution: Resolution,
-        note: Note,
-    ) -> Result<Resolved, IncidentError> {
-        self.outbox
-            .inner
-            .resolve_incident(kind, resolution, Mode::Apply(note))
-            .await
-    }
 }
 
 impl Service {

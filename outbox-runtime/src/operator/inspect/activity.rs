@@ -10,17 +10,24 @@ use super::consumer_activity::{ConsumerActivity, add_consumers};
 use crate::domain::SHARDS;
 use crate::service::Service;
 use crate::store::{
-    Backend, Error, JournalInterval, Probe, Session, SqlResult, from_millis, millis_of_time,
-    time_of_millis,
+    Error, JournalInterval, Probe, Session, SqlResult, from_millis, millis_of_time, time_of_millis,
 };
-use crate::unit_of_work::Outbox;
 
 const MAX_POINTS: u64 = 1_000;
 const MAX_WINDOW_SECONDS: u64 = 366 * 24 * 3_600;
 /// Maximum number of outbox rows to count for the last point.
 const MAX_BACKLOG: u32 = 10_000;
 
-/// The work of the relays and the consumers at one time, from [`Outbox::activity`].
+/// The work of the relays and the consumers at one time, from
+/// [`Operations::activity`](crate::operations::Operations::activity).
+///
+/// Each point reads a few rows of the outbox, the journal and the inbox, however many events there are. So it is an
+/// estimate:
+///
+/// - It counts ids, so rolled back transactions increase the backlog and a high throughput.
+/// - It expects `occurred_at` to grow with the id. Other writers can set other times.
+/// - It misses a peak between two points, and a single shard that was stuck and has recovered.
+/// - Times that retention has removed from the journal show no activity. Debezium writes no journal.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct ActivityPoint {
@@ -57,32 +64,6 @@ struct Progress {
     first_pending: i64,
     /// The number of events up to `published` that were pending, because their shards were stuck.
     stuck: u64,
-}
-
-impl<DB: Backend> Outbox<DB> {
-    /// Estimates backlog, delay and throughput at `points` times, 1 to 1,000, in the last `window`, 1 second to 366 days.
-    /// The oldest point is first, and the last one is the present.
-    ///
-    /// It reads a few rows of the outbox, the journal and the inbox for each point, however many events there are. So it
-    /// is an estimate:
-    ///
-    /// - It counts ids, so rolled back transactions increase the backlog and a high throughput.
-    /// - It expects `occurred_at` to grow with the id. Other writers can set other times.
-    /// - It misses a peak between two points, and a single shard that was stuck and has recovered.
-    /// - Times that retention has removed from the journal show no activity. Debezium writes no journal.
-    ///
-    /// # Errors
-    /// [`Error::OutOfRange`] if an argument is invalid, and [`Error::Database`] if the database fails.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it only reads.
-    pub async fn activity(
-        &self,
-        window: Duration,
-        points: u32,
-    ) -> Result<Vec<ActivityPoint>, Error> {
-        self.inner.activity(window, points).await
-    }
 }
 
 impl Service {

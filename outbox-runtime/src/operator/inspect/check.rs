@@ -6,14 +6,13 @@ use super::Finding;
 use super::text::option;
 use crate::domain::SHARDS;
 use crate::service::{Service, store_read};
-use crate::store::{Backend, BrokerKind, Error, FindingRow, from_millis};
-use crate::unit_of_work::Outbox;
+use crate::store::{BrokerKind, Error, FindingRow, from_millis};
 
 /// A larger difference between the clocks is a finding.
 const MAX_CLOCK_OFFSET: Duration = Duration::from_secs(2);
 const CHECKING: &str = "checking the database";
 
-/// The result of [`Outbox::check_database`].
+/// The result of [`Operations::check_database`](crate::operations::Operations::check_database).
 #[derive(Debug, Clone, Default, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct DatabaseCheck {
@@ -43,20 +42,6 @@ pub struct TableSize {
     pub rows: Option<u64>,
     /// Its bytes, with indexes.
     pub bytes: u64,
-}
-
-impl<DB: Backend> Outbox<DB> {
-    /// Checks the schema, the privileges of the pool's role, the server's settings and its clock. It also works
-    /// without the tables, and without privileges.
-    ///
-    /// # Errors
-    /// [`Error::Database`] if the database fails.
-    ///
-    /// # Cancel safety
-    /// Cancel safe. Its only write is one transaction, which stores an [incident](crate::incidents) of reused ids.
-    pub async fn check_database(&self) -> Result<DatabaseCheck, Error> {
-        self.inner.check_database().await
-    }
 }
 
 impl Service {

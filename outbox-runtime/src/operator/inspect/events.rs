@@ -15,8 +15,7 @@ pub(crate) use self::search::{EventSearch, FoundEvents, end_of_window, time_in};
 use super::PublishState;
 use crate::domain::MessageId;
 use crate::service::Service;
-use crate::store::{Backend, Error, EventConditions, FlowEvent};
-use crate::unit_of_work::Outbox;
+use crate::store::{Error, EventConditions, FlowEvent};
 
 /// Maximum number of events in a page.
 const MAX_PAGE: u32 = 1_000;
@@ -85,7 +84,7 @@ impl FromStr for EventCursor {
     }
 }
 
-/// A page of events, from [`Outbox::list_events`].
+/// A page of events, from [`Operations::list_events`](crate::operations::Operations::list_events).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct EventPage {
@@ -146,27 +145,6 @@ impl fmt::Display for SearchLimit {
             Some(sql) => write!(f, " To search all, create an index: {sql}"),
             None => Ok(()),
         }
-    }
-}
-
-impl<DB: Backend> Outbox<DB> {
-    /// Lists events without their payloads, the last written first. `limit` is their maximum number, 1 to 1,000.
-    ///
-    /// A page reads at most 100,000 events for a condition without an index. It can then be short or empty although it
-    /// has a [`next`](EventPage::next) one.
-    ///
-    /// # Errors
-    /// [`Error::OutOfRange`] if `limit` is invalid, and [`Error::Database`] if the database fails.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it only reads.
-    pub async fn list_events(
-        &self,
-        filter: &EventFilter,
-        after: Option<&EventCursor>,
-        limit: u32,
-    ) -> Result<EventPage, Error> {
-        self.inner.list_events(filter, after, limit).await
     }
 }
 

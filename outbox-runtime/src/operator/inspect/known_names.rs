@@ -2,8 +2,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::text::nearest;
 use crate::service::{Service, store_read};
-use crate::store::{Backend, Error, RELAY};
-use crate::unit_of_work::Outbox;
+use crate::store::{Error, RELAY};
 
 /// With more known names, an explanation does not list them.
 const MAX_LISTED: usize = 8;
@@ -24,7 +23,8 @@ pub enum NameKind {
     Operator,
 }
 
-/// The names that a service uses, to explain why a filter matches nothing. See [`Outbox::known_names`].
+/// The names that a service uses, to explain why a filter matches nothing. See
+/// [`Operations::known_names`](crate::operations::Operations::known_names).
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct KnownNames(BTreeMap<NameKind, BTreeSet<String>>);
 
@@ -73,20 +73,6 @@ impl KnownNames {
         if !name.is_empty() {
             self.0.entry(kind).or_default().insert(name.to_owned());
         }
-    }
-}
-
-impl<DB: Backend> Outbox<DB> {
-    /// Reads the names of all handlers, and those in the newest 1,000 events, parked messages and notes, and in 1,000
-    /// sagas.
-    ///
-    /// # Errors
-    /// [`Error::Database`] if the database fails.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it only reads.
-    pub async fn known_names(&self) -> Result<KnownNames, Error> {
-        self.inner.known_names().await
     }
 }
 

@@ -1,7 +1,7 @@
 //! Read-only operations for operators.
 //!
 //! [`Outbox::status`](crate::Outbox::status) shows whether anything is stuck, and
-//! [`Outbox::check_database`](crate::Outbox::check_database) checks the setup.
+//! [`Operations::check_database`](crate::operations::Operations::check_database) checks the setup.
 
 mod activity;
 mod backlogs;
@@ -21,6 +21,8 @@ mod services;
 mod status;
 mod status_findings;
 mod subscribers;
+// `outbox-cli` and `outbox-console` share these functions with the runtime.
+#[doc(hidden)]
 pub mod text;
 
 pub use activity::ActivityPoint;

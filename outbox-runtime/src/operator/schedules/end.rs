@@ -4,40 +4,11 @@ use super::{Schedule, ScheduleError, not_found};
 use crate::domain::Tenants;
 use crate::operator::mode::Mode;
 use crate::service::Service;
-use crate::store::{Backend, Error, NoteRow};
-use crate::unit_of_work::{Outbox, retry};
+use crate::store::{Error, NoteRow};
+use crate::unit_of_work::retry;
 
 /// The number of schedules in one query, and in one transaction.
 const CHUNK: usize = 200;
-
-impl<DB: Backend> Outbox<DB> {
-    /// Deletes a schedule, and returns it. Its due ticks are not raised; those that were raised are still handled.
-    ///
-    /// # Errors
-    /// [`ScheduleError`] if the schedule does not exist, a running instance declares it, or the database fails.
-    ///
-    /// # Cancel safety
-    /// A cancelled call has its whole effect or none.
-    pub async fn end_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError> {
-        self.inner.end_schedule(name, mode).await
-    }
-
-    /// Like [`end_schedule`](Self::end_schedule), for all schedules of `raise_every` whose headers name this
-    /// [tenant](crate::Tenants). Returns their names.
-    ///
-    /// # Errors
-    /// [`ScheduleError`] if the service has no tenants, or the database fails.
-    ///
-    /// # Cancel safety
-    /// Each transaction ends up to 200 schedules. After an error or a cancellation, another call ends the rest.
-    pub async fn end_tenant_schedules(
-        &self,
-        tenant: &str,
-        mode: Mode,
-    ) -> Result<Vec<String>, ScheduleError> {
-        self.inner.end_tenant_schedules(tenant, mode).await
-    }
-}
 
 impl Service {
     pub(crate) async fn end_schedule(

@@ -78,6 +78,7 @@ async fn assert_whole<DB: TestDatabase>(fixture: &Fixture<DB>) {
     assert_eq!(causes.iter().map(|cause| cause.dead).sum::<u64>(), 4);
     assert_eq!(
         outbox
+            .operations()
             .audit(OffsetDateTime::UNIX_EPOCH, None, 100)
             .await
             .unwrap()
@@ -95,7 +96,7 @@ async fn assert_whole<DB: TestDatabase>(fixture: &Fixture<DB>) {
             .render(&format!("SELECT count(*) FROM {table}"));
         assert_eq!(fixture.number(&sql).await, rows, "{table}");
     }
-    let findings = outbox.check_database().await.unwrap().findings;
+    let findings = outbox.operations().check_database().await.unwrap().findings;
     assert!(findings.iter().all(|one| !one.is_critical), "{findings:?}");
 }
 

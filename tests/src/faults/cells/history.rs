@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::incidents::{IncidentKind, Resolution};
+use outbox_runtime::operations::Mode;
 use outbox_servers::Server;
 use outbox_test_support::eventually;
 
@@ -238,8 +239,14 @@ async fn repair<DB: FaultDb>(
             eventually!(republish().await.is_ok(), "{:?}", republish().await);
         }
     }
-    let incidents = fixture.outbox.incidents();
-    let accept = || incidents.resolve(IncidentKind::LostCommits, Resolution::Accept, note.clone());
+    let operations = fixture.outbox.operations();
+    let accept = || {
+        operations.resolve_incident(
+            IncidentKind::LostCommits,
+            Resolution::Accept,
+            Mode::Apply(note.clone()),
+        )
+    };
     eventually!(accept().await.is_ok(), "{:?}", accept().await);
     missing.len()
 }

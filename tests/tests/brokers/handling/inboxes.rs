@@ -6,6 +6,7 @@ use outbox_runtime::broker::{Broker, Subscription};
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::inbox::Consumer;
 use outbox_runtime::incidents::{IncidentKind, Resolution};
+use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::brokers::TestBroker;
@@ -126,11 +127,15 @@ pub async fn a_restore_is_reported_once_without_a_new_message<DB: TestDatabase>(
     running.stop().await.unwrap();
     assert_eq!(counts(&fixture).await, (40, 1));
 
-    let (incidents, note) = (
-        fixture.outbox.incidents(),
+    let (operations, note) = (
+        fixture.outbox.operations(),
         Note::new("ada", "not needed").unwrap(),
     );
-    let accepted = incidents.resolve(IncidentKind::LostCommits, Resolution::Accept, note);
+    let accepted = operations.resolve_incident(
+        IncidentKind::LostCommits,
+        Resolution::Accept,
+        Mode::Apply(note),
+    );
     accepted.await.unwrap();
     fixture.run_sql(FORGET_MARKS).await;
     group.run(&fixture, 4).await;

@@ -8,6 +8,7 @@ use outbox_runtime::broker::{Broker, BrokerError, Deliveries, Subscriber, Subscr
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::inbox::{Consumer, States};
 use outbox_runtime::incidents::{IncidentKind, Resolution};
+use outbox_runtime::operations::Mode;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_test_support::eventually;
 use outbox_tests::brokers::TestBroker;
@@ -74,11 +75,12 @@ pub async fn a_replay_waits_for_an_operator_and_an_old_backlog_does_not<B: TestB
     publish(Arc::clone(&broker), 3..=3).await;
     fixture.wait_for(parked, 60).await;
     assert_eq!(effects(&fixture).await, 40);
-    let (incidents, note) = (
-        fixture.outbox.incidents(),
+    let (operations, note) = (
+        fixture.outbox.operations(),
         Note::new("ada", "lost").unwrap(),
     );
-    let resolved = incidents.resolve(IncidentKind::Replay, Resolution::Drop, note);
+    let resolved =
+        operations.resolve_incident(IncidentKind::Replay, Resolution::Drop, Mode::Apply(note));
     assert_eq!(resolved.await.unwrap().events, 40);
     fixture.wait_for(parked, 0).await;
     running.stop().await.unwrap();

@@ -6,6 +6,7 @@ use outbox_runtime::__private::shard_of;
 use outbox_runtime::MessageId;
 use outbox_runtime::broker::{DatabaseBroker, Deliveries, Subscriber, Subscription};
 use outbox_runtime::incidents::{IncidentKind, Resolution};
+use outbox_runtime::operations::Mode;
 use outbox_test_support::{PATIENCE, eventually};
 use outbox_tests::{Fixture, TestDatabase, insert_events, on_each_database};
 use tokio::time::timeout;
@@ -149,9 +150,13 @@ async fn ids_that_are_used_again_below_a_stopped_reader_skip_nothing<DB: SiteDb>
         health()
     );
     assert_eq!(operator.status().await.unwrap().incidents.len(), 1);
-    let incidents = operator.incidents();
-    incidents
-        .resolve(IncidentKind::ReusedIds, Resolution::Backfill, note())
+    let operations = operator.operations();
+    operations
+        .resolve_incident(
+            IncidentKind::ReusedIds,
+            Resolution::Backfill,
+            Mode::Apply(note()),
+        )
         .await
         .unwrap();
     let _shop = start(process.worker(SHOP)).await;

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use outbox_runtime::broker::{DatabaseBroker, PublishError};
 use outbox_runtime::incidents::{IncidentError, IncidentKind, Resolution};
+use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, Log, RecordingPublisher, on_each_database};
@@ -23,9 +24,9 @@ const REMEDY: &str = "outbox incidents accept changed_broker --service shop";
 const OWNERS: &str = "SELECT count(DISTINCT owner) FROM outbox_shard";
 
 async fn confirm<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), IncidentError> {
-    let (incidents, kind) = (outbox.incidents(), IncidentKind::ChangedBroker);
-    incidents
-        .resolve(kind, Resolution::Accept, note())
+    let (operations, kind) = (outbox.operations(), IncidentKind::ChangedBroker);
+    operations
+        .resolve_incident(kind, Resolution::Accept, Mode::Apply(note()))
         .await
         .map(drop)
 }
@@ -48,7 +49,7 @@ async fn a_relay_without_the_broker_publishes_nothing_until_the_return_is_confir
     site.fixture.wait_for(taken, 64).await;
     book(shop, 0..100).await;
     broker.wait_for(100).await;
-    assert_eq!(shop.incidents().list().await.unwrap(), []);
+    assert_eq!(shop.status().await.unwrap().incidents, []);
     assert!(matches!(
         confirm(shop).await,
         Err(IncidentError::NotRepaired { .. })

@@ -57,7 +57,13 @@ async fn the_longest_age_applies_while_its_worker_is_down<DB: SiteDb>(fixture: F
     let _web = start(app(shop, &[]).retention(often(month()))).await;
     fixture.wait_for(REQUESTS, 0).await;
     assert_eq!(fixture.number(KEYS).await, 6);
-    let shown = shop.check_database().await.unwrap().retention.unwrap();
+    let shown = shop
+        .operations()
+        .check_database()
+        .await
+        .unwrap()
+        .retention
+        .unwrap();
     assert!(shown.contains("inbox keys for 2562 days"), "{shown}");
     age(fixture, "inbox_message", "processed_at", 2_562 * DAY).await;
     fixture
@@ -189,7 +195,7 @@ async fn an_app_starts_and_cleans_without_the_migration<DB: SiteDb>(fixture: Fix
     assert_eq!(site.fixture.number(KEYS).await, 3);
     eventually!(worker.health().get().is_healthy());
     shop.migrate().await.unwrap();
-    eventually!(shop.check_database().await.unwrap().broker == Some("database"));
+    eventually!(shop.operations().check_database().await.unwrap().broker == Some("database"));
 }
 
 #[tokio::test]

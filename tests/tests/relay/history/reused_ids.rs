@@ -5,6 +5,7 @@ use std::time::Duration;
 use outbox_runtime::Error;
 use outbox_runtime::broker::PublishError;
 use outbox_runtime::incidents::{IncidentError, IncidentKind, Resolution};
+use outbox_runtime::operations::Mode;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_test_support::eventually;
 use outbox_tests::{
@@ -110,7 +111,7 @@ async fn a_restore_under_a_running_relay_skips_nothing<DB: TestDatabase>(fixture
     }
     relay.stop().await;
     assert_eq!(publisher.distinct(), published);
-    assert_eq!(fixture.outbox.incidents().list().await.unwrap(), []);
+    assert_eq!(fixture.outbox.status().await.unwrap().incidents, []);
 }
 
 /// A tick or a scheduled event is raised again with its message id, and can get its former row.
@@ -182,7 +183,7 @@ async fn an_emptied_outbox_whose_ids_start_again_is_published<DB: TestDatabase>(
     publisher.wait_for(6).await;
     relay.stop().await;
     assert_eq!(publisher.sequences()["running"], [1, 2, 3, 4, 5]);
-    assert_eq!(fixture.outbox.incidents().list().await.unwrap(), []);
+    assert_eq!(fixture.outbox.status().await.unwrap().incidents, []);
 }
 
 /// Restores the outbox alone to 10 of 20 events, and adds five. Returns a relay that has noticed it.
@@ -217,11 +218,14 @@ async fn old_events_beside_reused_ids_stop_relay_and_retention_until_a_backfill<
     ));
     assert_eq!((fixture.events().await, publisher.taken().len()), (40, 0));
 
-    let incidents = fixture.outbox.incidents();
-    let plan = incidents.dry_run(KIND, Resolution::Backfill).await.unwrap();
+    let operations = fixture.outbox.operations();
+    let plan = operations
+        .resolve_incident(KIND, Resolution::Backfill, Mode::DryRun)
+        .await
+        .unwrap();
     assert_eq!((plan.events, plan.old_up_to), (40, Some(10)));
-    let done = incidents
-        .resolve(KIND, Resolution::BackfillAfter(10), note())
+    let done = operations
+        .resolve_incident(KIND, Resolution::BackfillAfter(10), Mode::Apply(note()))
         .await;
     assert_eq!(done.unwrap().events, 30);
     publisher.wait_for(30).await;
@@ -232,10 +236,13 @@ async fn old_events_beside_reused_ids_stop_relay_and_retention_until_a_backfill<
     assert_eq!(critical(&fixture).await, [""; 0]);
     let audit = fixture
         .outbox
+        .operations()
         .audit(OffsetDateTime::UNIX_EPOCH, None, 10)
         .await;
     assert_eq!(audit.unwrap().len(), 1);
-    let again = incidents.resolve(KIND, Resolution::Backfill, note()).await;
+    let again = operations
+        .resolve_incident(KIND, Resolution::Backfill, Mode::Apply(note()))
+        .await;
     assert!(
         matches!(again, Err(IncidentError::NotOpen(KIND))),
         "{again:?}"
@@ -244,9 +251,9 @@ async fn old_events_beside_reused_ids_stop_relay_and_retention_until_a_backfill<
 
 async fn accepting_reused_ids_publishes_only_later_events<DB: TestDatabase>(fixture: Fixture<DB>) {
     let (relay, publisher) = restore_only_events(&fixture).await;
-    let incidents = fixture.outbox.incidents();
-    incidents
-        .resolve(KIND, Resolution::Accept, note())
+    let operations = fixture.outbox.operations();
+    operations
+        .resolve_incident(KIND, Resolution::Accept, Mode::Apply(note()))
         .await
         .unwrap();
     fixture.run_sql(&insert_events("later", 1..=2)).await;
@@ -289,7 +296,7 @@ async fn removed_events_and_an_older_relay_repeat_nothing<DB: TestDatabase>(fixt
     relay.stop().await;
     assert_eq!(publisher.sequences()["a"], [21, 22, 23, 24]);
     assert_eq!(publisher.taken().len(), 4);
-    assert_eq!(fixture.outbox.incidents().list().await.unwrap(), []);
+    assert_eq!(fixture.outbox.status().await.unwrap().incidents, []);
 }
 
 async fn an_event_whose_parking_was_lost_is_read_again<DB: TestDatabase>(fixture: Fixture<DB>) {
@@ -340,12 +347,18 @@ async fn a_repair_of_the_sequence_does_not_end_the_incident() {
     publish(&fixture, 2).await;
     fixture.run_sql(&set_sequence::<Postgres>(1)).await;
     fixture.run_sql(&insert_events("new", 1..=5)).await;
-    let findings = fixture.outbox.check_database().await.unwrap().findings;
+    let findings = fixture
+        .outbox
+        .operations()
+        .check_database()
+        .await
+        .unwrap()
+        .findings;
     let behind = findings.iter().find(|one| one.code == "sequence_behind");
     fixture.run_sql(&behind.unwrap().remedy).await;
-    let incidents = fixture.outbox.incidents();
-    incidents
-        .resolve(KIND, Resolution::Backfill, note())
+    let operations = fixture.outbox.operations();
+    operations
+        .resolve_incident(KIND, Resolution::Backfill, Mode::Apply(note()))
         .await
         .unwrap();
     assert_eq!(

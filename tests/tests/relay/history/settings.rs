@@ -31,7 +31,7 @@ async fn stops_until_repaired(breaking: &str, code: &str, repair: &str) {
             .await
             .contains(&"relay_stopped".to_owned())
     );
-    let findings = outbox.check_database().await.unwrap().findings;
+    let findings = outbox.operations().check_database().await.unwrap().findings;
     let finding = findings.iter().find(|one| one.code == code).unwrap();
     assert!(finding.is_critical);
     let app = App::new(outbox.clone())

@@ -1,6 +1,7 @@
 //! A replication slot that is replaced. The test reads the slot with SQL, in the place of Debezium.
 
 use outbox_runtime::incidents::{IncidentError, IncidentKind, Resolution};
+use outbox_runtime::operations::Mode;
 use outbox_runtime::{App, Error};
 use outbox_servers::{Kind, Server};
 use outbox_test_support::eventually;
@@ -73,9 +74,11 @@ mod slow {
             3
         );
 
-        let incidents = fixture.outbox.incidents();
+        let operations = fixture.outbox.operations();
         fixture.run_sql(DROP).await;
-        let refused = incidents.resolve(KIND, Resolution::Backfill, note()).await;
+        let refused = operations
+            .resolve_incident(KIND, Resolution::Backfill, Mode::Apply(note()))
+            .await;
         assert!(
             matches!(refused, Err(IncidentError::NotRepaired { .. })),
             "{refused:?}"
@@ -83,11 +86,13 @@ mod slow {
         fixture.run_sql(CREATE).await;
         // Otherwise, a query from the time without a slot could open the incident again.
         running.shutdown().await.unwrap();
-        let done = incidents.resolve(KIND, Resolution::Backfill, note()).await;
+        let done = operations
+            .resolve_incident(KIND, Resolution::Backfill, Mode::Apply(note()))
+            .await;
         assert_eq!(done.unwrap().events, 5);
         let running = start().await;
         assert_eq!(read_until(&fixture, 13).await, 5);
         running.shutdown().await.unwrap();
-        assert_eq!(incidents.list().await.unwrap(), []);
+        assert_eq!(operations.status().await.unwrap().incidents, []);
     }
 }

@@ -69,7 +69,13 @@ async fn the_check_finds_an_old_snapshot_of_a_standby() {
                  VALUES (gen_random_uuid(), 0, 1, 1, now() - interval '2 minutes')";
     fixture.run_sql(entry).await;
     let is_found = async || {
-        let findings = fixture.outbox.check_database().await.unwrap().findings;
+        let findings = fixture
+            .outbox
+            .operations()
+            .check_database()
+            .await
+            .unwrap()
+            .findings;
         findings.iter().any(|one| one.code == "standby_snapshot")
     };
     eventually!(is_found().await);

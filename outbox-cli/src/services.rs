@@ -26,7 +26,7 @@ impl ServicesArgs {
         let results = join_all(databases.iter().map(Database::open)).await;
         for (Database { name, .. }, result) in databases.iter().zip(results) {
             match result {
-                Ok(outbox) => services.add_operations(name, outbox),
+                Ok(outbox) => services.add(name, outbox),
                 Err(error) => services.add_unreachable(name, explain(&error)),
             }
         }

@@ -60,11 +60,6 @@ impl<T> Personal<T> {
         })
     }
 
-    /// Whether the value is from [`legacy`](Self::legacy), and so is not encrypted.
-    pub const fn is_legacy(&self) -> bool {
-        matches!(self.content, Content::Legacy { .. })
-    }
-
     fn to_text(&self) -> Result<String, &'static str> {
         match &self.content {
             Content::Encrypted(ciphertext) => Ok(ciphertext.to_string()),

@@ -46,13 +46,13 @@ impl Command {
         // The tables can be at any migration, because the release is not deployed yet.
         let outbox = own.connect().await?;
         let mut services = Services::new();
-        services.add_operations(&own.name, outbox.clone());
+        services.add(&own.name, outbox.clone());
         let all = session.databases()?.iter().chain(&session.others);
         let others: Vec<_> = all.filter(|one| one.name != own.name).collect();
         let connections = join_all(others.iter().copied().map(Database::connect)).await;
         for (other, result) in others.iter().zip(connections) {
             match result {
-                Ok(outbox) => services.add_operations(&other.name, outbox),
+                Ok(outbox) => services.add(&other.name, outbox),
                 Err(error) => services.add_unreachable(&other.name, explain(&error)),
             }
         }

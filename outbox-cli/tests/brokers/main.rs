@@ -105,7 +105,7 @@ async fn the_command_uses_the_routing_of_the_app_on_nats() {
         .publisher(std::sync::Arc::clone(&broker));
     let app = app.without_relay().without_consumers().start().await;
     app.unwrap().shutdown().await.unwrap();
-    let stored = fixture.outbox.stored_routing().await.unwrap();
+    let stored = fixture.outbox.operations().stored_routing().await.unwrap();
     assert_eq!(stored.unwrap().topics["LampSwitched"], "lamps");
 
     let relay = format!("relay --broker {}", env.url);
@@ -133,7 +133,7 @@ async fn without_an_app_the_last_routing_of_the_command_counts_on_nats() {
     let env = BrokerEnv::<outbox_tests::brokers::Nats>::shared();
     let fixture = outbox_tests::sqlite().await;
     let partitions = async || {
-        let stored = fixture.outbox.stored_routing().await.unwrap();
+        let stored = fixture.outbox.operations().stored_routing().await.unwrap();
         stored.map(|routing| routing.partitions.unwrap().get())
     };
     let first = command(&fixture.url, &format!("relay {}", args(&env))).spawn();
@@ -144,7 +144,13 @@ async fn without_an_app_the_last_routing_of_the_command_counts_on_nats() {
     refused.check(2, &["4 partitions", "5 partitions"]);
     let _changed = command(&fixture.url, &format!("{relay} --change-routing")).spawn();
     eventually!(partitions().await == Some(5));
-    let stored = fixture.outbox.stored_routing().await.unwrap().unwrap();
+    let stored = fixture
+        .outbox
+        .operations()
+        .stored_routing()
+        .await
+        .unwrap()
+        .unwrap();
     assert_eq!(stored.namespace, env.topics.namespace());
 }
 

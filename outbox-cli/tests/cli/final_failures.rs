@@ -48,7 +48,7 @@ async fn backup(event: &UploadWanted) -> Result<(), CallError> {
 /// The consumer, the number and the error without its digits, of each cause.
 async fn final_failures<DB: TestDatabase>(fixture: &Fixture<DB>) -> Vec<String> {
     let status = fixture.outbox.status().await.unwrap();
-    let causes = fixture.outbox.dead_letters().causes(1).await.unwrap();
+    let causes = fixture.outbox.operations().message_causes(1).await.unwrap();
     assert_eq!(status.final_failures, causes.final_failures);
     Vec::from_iter(status.final_failures.iter().map(|it| {
         let error = it.example.rsplit(": ").next().unwrap();

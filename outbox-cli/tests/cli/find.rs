@@ -27,7 +27,7 @@ const HOUR: Duration = Duration::from_secs(3_600);
 
 pub async fn trace<DB: TestDatabase>(fixture: &Fixture<DB>, id: &str) -> Trace {
     let mut services = Services::new();
-    services.add("shop", fixture.outbox.clone());
+    services.add("shop", fixture.outbox.operations());
     let trace = services.trace(id).await;
     assert_eq!(trace.unreachable, []);
     trace

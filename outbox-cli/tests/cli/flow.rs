@@ -5,7 +5,9 @@ use std::time::Duration;
 
 use clap::Parser;
 use outbox_runtime::dead_letters::Note;
+use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
+use outbox_runtime::republish::RepublishRequest;
 use outbox_runtime::testing::{TestApp, envelope};
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, on_each_database};
@@ -386,14 +388,19 @@ async fn a_nul_in_a_header_stops_no_search<DB: TestDatabase>(fixture: Fixture<DB
 
 async fn events_after_the_dry_run_are_not_republished<DB: TestDatabase>(fixture: Fixture<DB>) {
     order(&fixture, 2).await;
-    let mut run = fixture
-        .outbox
-        .republish("kite.pack")
-        .of_other_service("depot");
-    run.exclude_later_events().await.unwrap();
+    let mut request = RepublishRequest::new("kite.pack");
+    request.group = Some("depot".to_owned());
+    let operations = fixture.outbox.operations();
+    let mut republish = async |mode| {
+        let totals = operations
+            .republish(&mut request, &[], mode, &mut |_| ())
+            .await;
+        totals.unwrap().events
+    };
+    assert_eq!(republish(Mode::DryRun).await, 2);
     order(&fixture, 3).await;
     let note = Note::new("ada", "test").unwrap();
-    assert_eq!(run.finish(&note).await.unwrap().events, 2);
+    assert_eq!(republish(Mode::Apply(note)).await, 2);
 }
 
 async fn a_dry_run_reports_refused_events<DB: TestDatabase>(fixture: Fixture<DB>) {

@@ -160,7 +160,10 @@ async fn a_longer_history_needs_no_more_statements() {
     fixture.run_sql(own).await;
     let round_trips = RoundTrips::count(&fixture).await;
     let mut services = Services::new();
-    services.add("shop", Outbox::new("test", round_trips.pool.clone()));
+    services.add(
+        "shop",
+        Outbox::new("test", round_trips.pool.clone()).operations(),
+    );
     let count = async |id, events| {
         assert_eq!(services.trace(id).await.histories[0].events.len(), events);
         round_trips.take()

@@ -109,7 +109,7 @@ async fn no_read_scans_a_table_on_postgres() {
     Postgres::run_sql(&pool, &rows).await;
     let outbox = Outbox::new("test", pool.clone()).operations();
     let mut services = Services::new();
-    services.add_operations("test", outbox.clone());
+    services.add("test", outbox.clone());
     let mut before = rows_read(&pool).await;
     let mut check = async |name: &str| {
         let read = rows_read(&pool).await - before;
@@ -249,7 +249,8 @@ mod slow {
         let page = dead_letters.list(&last, None, 9).await.unwrap();
         assert_eq!((page.messages.len(), page.is_partial), (1, false));
 
-        let preview = dead_letters.preview(OperatorAction::Requeue, last.bounded().into());
+        let operations = fixture.outbox.operations();
+        let preview = operations.preview_messages(OperatorAction::Requeue, last.bounded().into());
         let preview = preview.await.unwrap();
         assert_eq!((preview.selected, preview.is_partial), (0, true));
     }

@@ -159,8 +159,10 @@ async fn a_run_leaves_out_what_died_after_its_preview<DB: TestDatabase>(fixture:
     let app = start(&fixture, &["old", "again"]).await;
     let (dead_letters, all) = (fixture.outbox.dead_letters(), ParkedFilter::new());
     let note = || Note::new("ada", "test").unwrap();
-    let preview = dead_letters
-        .preview(OperatorAction::Discard, all.clone().into())
+    let preview = fixture
+        .outbox
+        .operations()
+        .preview_messages(OperatorAction::Discard, all.clone().into())
         .await
         .unwrap();
     // SQLite's clock has milliseconds.
@@ -174,7 +176,8 @@ async fn a_run_leaves_out_what_died_after_its_preview<DB: TestDatabase>(fixture:
     eventually!(dead_letters.count(&all).await.unwrap() == 3);
     let run = dead_letters.discard(preview.selection, note());
     assert_eq!(run.finish().await.unwrap().done, 1);
-    assert_eq!(dead_letters.causes(10).await.unwrap().causes.len(), 2);
+    let causes = fixture.outbox.operations().message_causes(10).await;
+    assert_eq!(causes.unwrap().causes.len(), 2);
 }
 
 async fn a_purge_keeps_inbox_keys_unless_they_are_named<DB: TestDatabase>(fixture: Fixture<DB>) {
@@ -236,8 +239,10 @@ async fn a_run_leaves_out_what_aged_or_began_to_fail_after_its_preview<DB: TestD
     );
     let note = || Note::new("ada", "test").unwrap();
     let preview = async |filter: ParkedFilter| {
-        dead_letters
-            .preview(OperatorAction::Discard, filter.into())
+        fixture
+            .outbox
+            .operations()
+            .preview_messages(OperatorAction::Discard, filter.into())
             .await
             .unwrap()
     };

@@ -125,8 +125,8 @@ async fn a_dry_run_shows_each_error_and_each_call<DB: TestDatabase>(fixture: Fix
         .check(0, &["is frozen", "is not sent again"]);
     for cause in fixture
         .outbox
-        .dead_letters()
-        .causes(10)
+        .operations()
+        .message_causes(10)
         .await
         .unwrap()
         .causes

@@ -21,7 +21,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     let mut services = Services::new();
     for (name, outbox) in request.each(|outbox| async { Ok(outbox) }).await? {
         match outbox {
-            Ok(outbox) => services.add_operations(name, outbox),
+            Ok(outbox) => services.add(name, outbox),
             Err(failure) => services.add_unreachable(name, failure.message),
         }
     }

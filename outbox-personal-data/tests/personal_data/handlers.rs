@@ -83,7 +83,7 @@ where
     assert_eq!(observer.take(), ["audit c-1 ada", "audit c-2 erased"]);
     let audited = app.published::<Audited>().unwrap();
     assert_eq!(audited.len(), 1);
-    assert!(!audited[0].email.is_legacy());
+    serde_json::to_string(&audited[0].email).expect("only a legacy value can't be stored");
     assert_eq!(read(&keys, &audited[0].email).await.unwrap(), "ada");
 
     let (id, email) = (

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 /// ```
 /// # use outbox_runtime::prelude::*;
 /// async fn print_routing<DB: Backend>(outbox: &Outbox<DB>) -> Result<()> {
-///     if let Some(routing) = outbox.stored_routing().await? {
+///     if let Some(routing) = outbox.operations().stored_routing().await? {
 ///         println!("{routing}");
 ///     }
 ///     Ok(())

@@ -20,7 +20,7 @@ use super::external_calls::{ExternalCallsError, Settlement, SettlementReport, Un
 use super::incidents::{IncidentError, IncidentKind, Resolution, Resolved};
 pub use super::inspect::Pause;
 use super::inspect::{ActivityPoint, EventCursor, EventDetails, EventFilter, EventPage};
-use super::inspect::{DatabaseCheck, Finding, KnownNames, Services, Status, supports_operators};
+use super::inspect::{DatabaseCheck, Finding, KnownNames, Status, supports_operators};
 pub use super::mode::Mode;
 pub use super::move_consumer::{MoveError, MoveReport};
 use super::note::Note;
@@ -59,13 +59,6 @@ pub(crate) trait HasService {
 impl<DB: Backend> HasService for Outbox<DB> {
     fn __service(&self) -> &Service {
         &self.inner.service
-    }
-}
-
-impl Services {
-    /// Like [`add`](Self::add), with the result of [`Outbox::operations`].
-    pub fn add_operations(&mut self, name: impl Into<String>, operations: Arc<dyn Operations>) {
-        self.add_reader(name.into(), operations.__service().clone());
     }
 }
 
@@ -161,7 +154,8 @@ pub trait Operations: HasService + Debug + Send + Sync {
         self.__service().audit(since, operator, limit).await
     }
 
-    /// See [`DeadLetters::causes`](crate::dead_letters::DeadLetters::causes).
+    /// Groups dead and retrying messages by cause and consumer. `limit` is the maximum number of groups, 1 to 10,000.
+    /// The result also has the recent [final failures](crate::dead_letters::FinalCause).
     async fn message_causes(&self, limit: u32) -> Result<Causes, DeadLetterError> {
         self.__service().message_causes(limit).await
     }
@@ -179,7 +173,8 @@ pub trait Operations: HasService + Debug + Send + Sync {
     /// See [`DeadLetters::show`](crate::dead_letters::DeadLetters::show).
     async fn show_message(&self, id: ParkedId) -> Result<Option<ParkedDetails>, DeadLetterError>;
 
-    /// See [`DeadLetters::preview`](crate::dead_letters::DeadLetters::preview).
+    /// Counts the selected messages, lists their errors and external calls, and makes a
+    /// [dry run](crate::dead_letters::DeadLetters::dry_run) of the first ones.
     async fn preview_messages(
         &self,
         action: OperatorAction,
@@ -239,7 +234,10 @@ pub trait Operations: HasService + Debug + Send + Sync {
         self.__service().show_saga(saga, id).await
     }
 
-    /// See [`Sagas::parked_events`](crate::saga::Sagas::parked_events).
+    /// Returns up to 1,000 events and timeouts of a saga that are parked in this database, or were discarded there.
+    ///
+    /// The saga can belong to another service. A compensation among them has not had its effect, whatever the saga's
+    /// status.
     async fn parked_saga_events(
         &self,
         saga: &str,
@@ -367,7 +365,11 @@ pub trait Operations: HasService + Debug + Send + Sync {
             .await
     }
 
-    /// See [`Cleaner::purge`](crate::retention::Cleaner::purge). A dry run is an [estimate](crate::retention::Cleaner::preview).
+    /// Like [`Cleaner::clean_once`](crate::retention::Cleaner::clean_once), with a note for the audit. `progress` gets
+    /// the rows of each step. The note is written first. If the disk is too full for it, it is written last.
+    ///
+    /// A dry run is an estimate from the oldest 10,000 finished rows of each table. It also counts old rows that stay
+    /// because others need them, or because of [`at_least`](crate::retention::Keep::at_least).
     async fn purge(
         &self,
         retention: Retention,
@@ -426,10 +428,12 @@ pub trait Operations: HasService + Debug + Send + Sync {
         self.__service().other_outboxes().await
     }
 
-    /// See [`Outbox::stored_routing`].
+    /// The routing with which an [`App`](crate::App) last started. If none has, it is the last one of
+    /// [`store_relay_routing`](Self::store_relay_routing).
     async fn stored_routing(&self) -> Result<Option<Routing>, Error>;
 
-    /// See [`Outbox::store_relay_routing`].
+    /// Stores the routing of a [`Relay`](crate::relay::Relay) that runs without an [`App`](crate::App). After a cancelled
+    /// call, it may or may not be stored.
     async fn store_relay_routing(&self, routing: &Routing) -> Result<(), Error>;
 
     /// Runs a relay until `shutdown` resolves, see [`Relay::run_until`](crate::relay::Relay::run_until).

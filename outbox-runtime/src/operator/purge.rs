@@ -9,9 +9,9 @@ use super::dead_letters::MAX_COUNT;
 use super::mode::Mode;
 use super::note::Note;
 use crate::error::options_error::OptionsError;
-use crate::retention::{Cleaner, CleanerPart, Removed};
+use crate::retention::{CleanerPart, Removed};
 use crate::service::{store_read, store_write};
-use crate::store::{Backend, Error, NoteRow};
+use crate::store::{Error, NoteRow};
 
 /// An error of [`Operations::purge`](crate::operations::Operations::purge).
 #[derive(Debug, thiserror::Error)]
@@ -23,40 +23,6 @@ pub enum PurgeError {
     /// The database failed, or an incident protects the outbox. Earlier steps stay committed.
     #[error(transparent)]
     Store(#[from] Error),
-}
-
-impl<DB: Backend> Cleaner<DB> {
-    /// Estimates what [`purge`](Self::purge) would remove, from the oldest [`MAX_COUNT`] finished rows of each table.
-    ///
-    /// It also counts old rows that stay because others need them, or because of
-    /// [`at_least`](crate::retention::Keep::at_least).
-    ///
-    /// # Errors
-    /// [`Error::Database`] if the database fails.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it only reads.
-    pub async fn preview(&self) -> Result<Removed, Error> {
-        self.part.change(Mode::DryRun, &mut |_| ()).await
-    }
-
-    /// Like [`clean_once`](Self::clean_once), with a note for the audit. `progress` gets the rows of each step.
-    ///
-    /// The note is written first. If the disk is too full for it, it is written last.
-    ///
-    /// # Errors
-    /// [`Error::Database`] or [`Error::Busy`]. Earlier steps stay committed. [`Error::DoubtfulPositions`] if an
-    /// [incident](crate::incidents) protects the outbox.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: each step is one transaction.
-    pub async fn purge(
-        &self,
-        note: Note,
-        mut progress: impl FnMut(u64) + Send,
-    ) -> Result<Removed, Error> {
-        self.part.change(Mode::Apply(note), &mut progress).await
-    }
 }
 
 impl CleanerPart {

@@ -248,7 +248,7 @@ async fn no_odd_row_stops_a_repair<DB: TestDatabase>(fixture: Fixture<DB>) {
     relay.stop().await;
 
     let mut services = Services::new();
-    services.add("shop", outbox.clone());
+    services.add("shop", outbox.operations());
     let report = services.reconcile(OffsetDateTime::UNIX_EPOCH, None, |_, _| {});
     let report = report.await.unwrap();
     let committed: u64 = report.events.iter().map(|events| events.committed).sum();

@@ -77,7 +77,7 @@ async fn reconciling_recent_events_does_not_read_older_ones() {
     let before = reads(&fixture, "outbox_message").await;
     let pool = PgPool::connect(&fixture.url).await.unwrap();
     let mut services = Services::default();
-    services.add("test", Outbox::new("test", pool.clone()));
+    services.add("test", Outbox::new("test", pool.clone()).operations());
     let (since, mut searched) = (OffsetDateTime::now_utc() - Duration::from_secs(1800), 0);
     services
         .reconcile(since, None, |_, total| searched = total)

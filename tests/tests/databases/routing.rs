@@ -18,7 +18,7 @@ fn routing(namespace: &str) -> Routing {
 async fn the_last_routing_of_a_relay_applies_unless_an_app_has_one<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let outbox = &fixture.outbox;
+    let outbox = fixture.outbox.operations();
     let stored = async || outbox.stored_routing().await.unwrap();
     assert_eq!(stored().await, None);
     for namespace in ["first", "second"] {

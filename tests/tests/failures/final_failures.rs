@@ -161,8 +161,10 @@ async fn list<DB: TestDatabase>(fixture: &Fixture<DB>, state: ParkedState) -> Ve
 }
 
 async fn warnings<DB: TestDatabase>(fixture: &Fixture<DB>, action: OperatorAction) -> String {
-    let letters = fixture.outbox.dead_letters();
-    let preview = letters.preview(action, ParkedFilter::new().into()).await;
+    let operations = fixture.outbox.operations();
+    let preview = operations
+        .preview_messages(action, ParkedFilter::new().into())
+        .await;
     preview.unwrap().warnings.join("\n")
 }
 
@@ -316,7 +318,7 @@ async fn waiters_and_traces_see_a_failure<DB: TestDatabase>(fixture: Fixture<DB>
     let outcome = fixture.outbox.wait_until_handled(&events, PATIENCE).await;
     assert_eq!(outcome, WaitOutcome::Failed);
     let mut services = Services::default();
-    services.add("test", fixture.outbox.clone());
+    services.add("test", fixture.outbox.operations());
     let trace = services.trace("task").await;
     assert_eq!(trace.steps[0].deliveries[0].state, DeliveryState::Discarded);
 }
@@ -336,8 +338,8 @@ async fn operators_see_a_failure_event_and_are_advised_to_discard<DB: TestDataba
     }
     let causes = fixture
         .outbox
-        .dead_letters()
-        .causes(10)
+        .operations()
+        .message_causes(10)
         .await
         .unwrap()
         .causes;

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Cleaner, Keep, Removed, Retention};
 use outbox_tests::bank::BankDb;
@@ -41,7 +42,11 @@ async fn only_begin_once_needs_its_migration<DB: BankDb>(fixture: Fixture<DB>) {
     let app = App::new(outbox.clone()).without_relay().without_consumers();
     app.start().await.unwrap().shutdown().await.unwrap();
     let cleaner = Cleaner::new(outbox.clone(), Retention::for_age(DAY)).unwrap();
-    assert_eq!(cleaner.preview().await.unwrap(), Removed::default());
+    let estimate = outbox
+        .operations()
+        .purge(Retention::for_age(DAY), Mode::DryRun, &mut |_| ())
+        .await;
+    assert_eq!(estimate.unwrap(), Removed::default());
     assert_eq!(cleaner.clean_once().await.unwrap(), Removed::default());
 
     let error = deposit(outbox, &request("k")).await.unwrap_err();
@@ -70,8 +75,13 @@ async fn retention_removes_old_keys<DB: BankDb>(fixture: Fixture<DB>) {
     let cleaner = Cleaner::new(outbox.clone(), at_least.archive()).unwrap();
     assert_eq!(cleaner.clean_once().await.unwrap().requests, 2);
     let retention = Retention::for_age(30 * DAY).requests(Keep::for_age(DAY));
-    let cleaner = Cleaner::new(outbox.clone(), retention.chunk(2).pause(Duration::ZERO)).unwrap();
-    assert_eq!(cleaner.preview().await.unwrap().requests, 3);
+    let retention = retention.chunk(2).pause(Duration::ZERO);
+    let estimate = outbox
+        .operations()
+        .purge(retention.clone(), Mode::DryRun, &mut |_| ())
+        .await;
+    assert_eq!(estimate.unwrap().requests, 3);
+    let cleaner = Cleaner::new(outbox.clone(), retention).unwrap();
     assert_eq!(cleaner.clean_once().await.unwrap().requests, 3);
     assert_eq!(deposit(outbox, &request("6")).await.unwrap(), 6);
     assert_eq!(deposit(outbox, &request("5")).await.unwrap(), 7);

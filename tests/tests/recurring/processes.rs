@@ -74,7 +74,7 @@ async fn start<DB: TestDatabase>(
 /// The trace, and each step with its depth.
 async fn trace<DB: Backend>(outbox: &Outbox<DB>, id: &str) -> (Trace, String) {
     let mut services = Services::new();
-    services.add("test", outbox.clone());
+    services.add("test", outbox.operations());
     let trace = services.trace(id).await;
     let steps = trace
         .steps

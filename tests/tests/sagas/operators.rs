@@ -48,7 +48,7 @@ async fn sagas_are_filtered_and_overdue_ones_degrade_the_health<DB: TestDatabase
         }
         assert_eq!(ids, wanted, "{filter:?}");
     }
-    let counts = sagas.counts().await.unwrap();
+    let counts = fixture.outbox.status().await.unwrap().sagas;
     assert_eq!(
         (counts.len(), counts[0].running, counts[0].overdue),
         (1, 2, 1)

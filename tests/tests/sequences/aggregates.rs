@@ -124,7 +124,7 @@ impl<DB: TestDatabase + Stores<Device>> Service<DB> {
     /// The number of events that `reconcile` reports as missing.
     async fn missing(&self) -> u64 {
         let mut services = Services::new().grace(Duration::ZERO);
-        services.add("test", self.fixture.outbox.clone());
+        services.add("test", self.fixture.outbox.operations());
         let found = services
             .reconcile(OffsetDateTime::UNIX_EPOCH, None, |_, _| ())
             .await

@@ -133,7 +133,10 @@ async fn a_port_in_use_is_an_error_that_changes_nothing() {
     let problem = format!("can't listen on {address}");
     let output = outbox(&fixture.url, &arguments).await;
     output.check(2, &[&problem, "another port"]);
-    assert_eq!(fixture.outbox.stored_routing().await.unwrap(), None);
+    assert_eq!(
+        fixture.outbox.operations().stored_routing().await.unwrap(),
+        None
+    );
 }
 
 #[tokio::test]

@@ -22,29 +22,14 @@ const ROUTING: &str = "routing";
 const COMPARE_EVERY: Duration = Duration::from_secs(30);
 
 impl<DB: Backend> Outbox<DB> {
-    /// The routing with which an [`App`](crate::app::App) last started. If none has, it is the last one of
-    /// [`store_relay_routing`](Self::store_relay_routing).
-    ///
-    /// # Errors
-    /// [`Error::Database`] if the database fails.
-    ///
-    /// # Cancel safety
-    /// It only reads.
-    pub async fn stored_routing(&self) -> Result<Option<Routing>, Error> {
+    pub(crate) async fn stored_routing(&self) -> Result<Option<Routing>, Error> {
         if let Err(Error::NotMigrated { .. }) = self.check_migrations().await {
             return Ok(None);
         }
         self.inner.read_routing().await
     }
 
-    /// Stores the routing of a [`Relay`](crate::relay::Relay) that runs without an [`App`](crate::app::App).
-    ///
-    /// # Errors
-    /// [`Error::Database`] if the database fails.
-    ///
-    /// # Cancel safety
-    /// After a cancelled call, the routing may or may not be stored.
-    pub async fn store_relay_routing(&self, routing: &Routing) -> Result<(), Error> {
+    pub(crate) async fn store_relay_routing(&self, routing: &Routing) -> Result<(), Error> {
         self.inner.write_routing("relay", routing).await
     }
 }

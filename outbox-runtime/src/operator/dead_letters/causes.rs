@@ -6,12 +6,12 @@ use time::OffsetDateTime;
 
 use super::error::{DeadLetterError, READING, check_range};
 use super::final_causes::FinalCause;
-use super::messages::{DeadLetters, MAX_COUNT};
+use super::messages::MAX_COUNT;
 use super::next_step::NextStep;
 use crate::service::Service;
-use crate::store::{Backend, CauseId, Error, OpenCall, ParkedId, RELAY, Session, SqlResult};
+use crate::store::{CauseId, Error, OpenCall, ParkedId, RELAY, Session, SqlResult};
 
-/// The result of [`DeadLetters::causes`].
+/// The result of [`Operations::message_causes`](crate::operations::Operations::message_causes).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Causes {
@@ -56,11 +56,6 @@ pub struct Cause {
 }
 
 impl Cause {
-    /// Whether its messages were no valid events when they arrived. They can only be discarded.
-    pub fn is_of_invalid_messages(&self) -> bool {
-        crate::store::stored_texts::is_invalid_message(self.consumer.as_deref(), &self.example)
-    }
-
     /// What an operator should do about its example. The id of a call is that of the example.
     pub fn next_step(&self) -> NextStep {
         match self.dead {
@@ -72,20 +67,6 @@ impl Cause {
                 self.has_failure_event,
             ),
         }
-    }
-}
-
-impl<DB: Backend> DeadLetters<DB> {
-    /// Groups dead and retrying messages by cause and consumer. `limit` is the maximum number of groups, 1 to 10,000.
-    /// The result also has the recent [final failures](FinalCause).
-    ///
-    /// # Errors
-    /// [`DeadLetterError`] if an argument is invalid or the database fails.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it changes nothing.
-    pub async fn causes(&self, limit: u32) -> Result<Causes, DeadLetterError> {
-        self.outbox.inner.message_causes(limit).await
     }
 }
 

@@ -132,7 +132,7 @@ impl ParkedFilter {
         self
     }
 
-    /// Messages whose last error has this fingerprint, see [`DeadLetters::causes`](super::DeadLetters::causes).
+    /// Messages whose last error has this fingerprint, see [`Cause::id`](super::Cause::id).
     pub fn cause_id(mut self, id: CauseId) -> Self {
         self.criteria.cause_id = Some(id);
         self

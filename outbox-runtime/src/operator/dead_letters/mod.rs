@@ -6,13 +6,13 @@
 //! use the same tables. [`DeadLetters`] reads and changes them. Messages can't be edited: a message is published
 //! or handled as it was written, and an old version is upcast like any other.
 //!
-//! - [`causes`](DeadLetters::causes) groups the failed messages by their errors.
 //! - [`list`](DeadLetters::list), [`count`](DeadLetters::count) and [`show`](DeadLetters::show) read.
 //! - [`requeue`](DeadLetters::requeue) and [`discard`](DeadLetters::discard) change messages, chosen by id or by
 //!   filter. Both need a [`Note`] with the operator and the reason. [`dry_run`](DeadLetters::dry_run) reports what
 //!   they would do: it takes the same locks, makes the same checks, and changes nothing.
-//!   [`preview`](DeadLetters::preview) does that for the first messages, and lists the errors and the external calls of all.
-//! - [`Operations::audit`](crate::operations::Operations::audit) lists what operators have done.
+//!
+//! [`Operations`](crate::operations::Operations) also groups the failed messages by their errors, previews a change of
+//! many messages, and lists what operators have done.
 //!
 //! [`Outbox::forget_consumer`](crate::Outbox::forget_consumer) ends a consumer that was removed or renamed.
 //!

@@ -5,18 +5,18 @@ use time::OffsetDateTime;
 
 use super::distinct_errors::{ErrorCount, distinct_errors};
 use super::error::{DeadLetterError, READING};
-use super::messages::{DeadLetters, MAX_COUNT};
+use super::messages::MAX_COUNT;
 use super::report::Outcome;
 use super::run::{RunState, Selection};
 use super::search::{LastError, Search};
 use crate::operator::mode::Mode;
 use crate::service::{Service, store_read};
-use crate::store::{Backend, Error, FailureRow, OperatorAction, ParkedId, ParkedRequest};
+use crate::store::{Error, FailureRow, OperatorAction, ParkedId, ParkedRequest};
 
 const SAMPLE: u32 = 20;
 const MAX_ERRORS: usize = 20;
 
-/// The result of [`DeadLetters::preview`].
+/// The result of [`Operations::preview_messages`](crate::operations::Operations::preview_messages).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Preview {
@@ -53,23 +53,6 @@ impl Preview {
                 "A discarded message can't be requeued. Those behind it continue without it."
             }
         }
-    }
-}
-
-impl<DB: Backend> DeadLetters<DB> {
-    /// Counts the messages, lists their errors and external calls, and makes a [dry run](Self::dry_run) of the first ones.
-    ///
-    /// # Errors
-    /// [`DeadLetterError`] if an argument is invalid or the database fails.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it changes nothing.
-    pub async fn preview(
-        &self,
-        action: OperatorAction,
-        selection: Selection,
-    ) -> Result<Preview, DeadLetterError> {
-        self.outbox.inner.preview_messages(action, selection).await
     }
 }
 

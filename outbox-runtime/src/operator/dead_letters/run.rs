@@ -129,11 +129,6 @@ impl<DB: Backend> Run<DB> {
         self
     }
 
-    /// The id of this run, which its notes contain.
-    pub fn id(&self) -> Uuid {
-        self.state.id
-    }
-
     /// Processes the next chunk. Returns `None` when no messages are left.
     ///
     /// # Errors

@@ -19,6 +19,7 @@ mod repairs;
 mod trace;
 mod tracer;
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use serde::Serialize;
@@ -36,9 +37,7 @@ pub(crate) use self::progress::Jobs;
 pub use self::reconcile::{ConsumerTotals, EventTotals, MissingEvent, Reconciliation};
 pub use self::repairs::Repair;
 pub use self::trace::{Trace, TraceStep, TracedSaga};
-use crate::service::Service;
-use crate::store::Backend;
-use crate::unit_of_work::Outbox;
+use crate::operator::operations::Operations;
 
 /// The databases of several services, which can be of different kinds.
 ///
@@ -48,8 +47,8 @@ use crate::unit_of_work::Outbox;
 ///
 /// async fn print_order<A: Backend, B: Backend>(ordering: Outbox<A>, payment: Outbox<B>) {
 ///     let mut services = Services::new();
-///     services.add("ordering", ordering);
-///     services.add("payment", payment);
+///     services.add("ordering", ordering.operations());
+///     services.add("payment", payment.operations());
 ///     for step in services.trace("order-17").await.steps {
 ///         println!("{}{}", "  ".repeat(step.depth), step.input);
 ///     }
@@ -93,11 +92,8 @@ impl Services {
     }
 
     /// Adds a service, or replaces the one with this name.
-    pub fn add<DB: Backend>(&mut self, name: impl Into<String>, outbox: Outbox<DB>) {
-        self.add_reader(name.into(), outbox.inner.service.clone());
-    }
-
-    pub(crate) fn add_reader(&mut self, name: String, reader: Service) {
+    pub fn add(&mut self, name: impl Into<String>, outbox: Arc<dyn Operations>) {
+        let (name, reader) = (name.into(), outbox.__service().clone());
         self.databases.retain(|other| other.name != name);
         self.databases.push(Database { name, reader });
     }

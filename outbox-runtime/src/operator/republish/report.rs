@@ -37,7 +37,8 @@ pub struct Republished {
     /// The log id of the last processed event: its id in `outbox_message`. To continue after an
     /// interruption, pass the ids after it to [`positions`](super::Republish::positions). `None` in a dry run.
     pub position: Option<i64>,
-    /// The number of older log ids that [`dry_run_newest`](super::Republish::dry_run_newest) did not search. Otherwise 0.
+    /// The number of older log ids that a dry run did not search, because of its
+    /// [limit](super::RepublishRequest::dry_run_limit). Otherwise 0.
     pub unsearched: u64,
 }
 

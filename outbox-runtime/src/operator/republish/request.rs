@@ -31,7 +31,8 @@ pub struct RepublishRequest {
     pub allow_repeated_effects: bool,
     /// See [`Republish::skip_passed`](super::Republish::skip_passed). Default: `false`.
     pub skip_passed: bool,
-    /// The number of log ids that a dry run [searches](super::Republish::dry_run_newest). Default: all.
+    /// The number of newest log ids that a dry run searches, so that it is quick on a large outbox. The real run still
+    /// searches all. To find passed events, both read on to the end of the outbox. Default: all.
     pub dry_run_limit: u64,
 }
 

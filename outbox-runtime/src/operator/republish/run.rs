@@ -168,11 +168,6 @@ impl<DB: Backend> Republish<DB> {
         self
     }
 
-    /// The id of this run, which its notes and the events have.
-    pub fn id(&self) -> Uuid {
-        self.state.run
-    }
-
     /// Counts what [`finish`](Self::finish) would do, without doing it.
     ///
     /// # Errors
@@ -182,31 +177,6 @@ impl<DB: Backend> Republish<DB> {
     /// Cancel safe: it only reads.
     pub async fn dry_run(&self) -> Result<Republished, RepublishError> {
         self.state.dry_run_newest(u64::MAX).await
-    }
-
-    /// Like [`dry_run`](Self::dry_run), but searches only the newest log ids, so it is quick on a large outbox.
-    /// [`Republished::unsearched`] counts the others. [`finish`](Self::finish) still searches all. To find
-    /// passed events, both read on to the end of the outbox.
-    ///
-    /// # Errors
-    /// The errors of [`next_chunk`](Self::next_chunk).
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it only reads.
-    pub async fn dry_run_newest(&self, positions: u64) -> Result<Republished, RepublishError> {
-        self.state.dry_run_newest(positions).await
-    }
-
-    /// Leaves out the events that are committed from now on. Call it before a dry run that an operator confirms.
-    ///
-    /// # Errors
-    /// [`Error::Database`] if the database fails.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it only reads.
-    pub async fn exclude_later_events(&mut self) -> Result<(), Error> {
-        (_, self.state.up_to) = self.state.existing_events().await?;
-        Ok(())
     }
 
     /// Republishes the next events, up to 500, in one transaction. Returns the totals so far, and `None` when no

@@ -1,7 +1,6 @@
 use super::error::{MAX_LIMIT, SagasError, not_found};
 use super::report::{HistoryEntry, SagaDetails, SagaSummary};
 use crate::operator::dead_letters::{DeadLetterError, ParkedFilter};
-use crate::saga::counts::SagaCount;
 use crate::service::{Service, store_read};
 use crate::store::{Backend, Error, ParkedMessage, ParkedState, SagaFilter, SagaRow};
 use crate::unit_of_work::Outbox;
@@ -44,14 +43,6 @@ pub struct Sagas<DB: Backend> {
 }
 
 impl<DB: Backend> Sagas<DB> {
-    /// Counts the sagas of each name that has running ones, up to 10,000.
-    ///
-    /// # Errors
-    /// [`Error::Database`] if the database fails.
-    pub async fn counts(&self) -> Result<Vec<SagaCount>, Error> {
-        self.outbox.inner.saga_counts().await
-    }
-
     /// Lists up to `limit` sagas by name and id. For the next page, pass the last one as `after`.
     ///
     /// # Errors
@@ -71,21 +62,6 @@ impl<DB: Backend> Sagas<DB> {
     /// [`SagasError`] if the saga is unknown, or if the database fails.
     pub async fn show(&self, saga: &str, id: &str) -> Result<SagaDetails, SagasError> {
         self.outbox.inner.show_saga(saga, id).await
-    }
-
-    /// Returns up to 1,000 events and timeouts of a saga that are parked in this database, or were discarded there.
-    ///
-    /// The saga can belong to another service. A compensation among them has not had its effect, whatever the saga's
-    /// status.
-    ///
-    /// # Errors
-    /// [`SagasError`] if the name is invalid, or if the database fails.
-    pub async fn parked_events(
-        &self,
-        saga: &str,
-        id: &str,
-    ) -> Result<Vec<ParkedMessage>, SagasError> {
-        self.outbox.inner.parked_saga_events(saga, id).await
     }
 }
 

@@ -64,7 +64,7 @@ pub struct SagaDetails {
     /// The last 1,000 steps and operators' actions, the oldest first. Retention removes steps with their inbox rows.
     pub history: Vec<HistoryEntry>,
     /// Its events that have not had their effect, such as a compensation that is a dead letter. See
-    /// [`Sagas::parked_events`](super::Sagas::parked_events).
+    /// [`Operations::parked_saga_events`](crate::operations::Operations::parked_saga_events).
     pub parked_events: Vec<ParkedMessage>,
 }
 

@@ -74,7 +74,12 @@ async fn assert_whole<DB: TestDatabase>(fixture: &Fixture<DB>) {
     found.sort();
     expected.sort();
     assert_eq!(found, expected);
-    let causes = letters.causes(100).await.unwrap().causes;
+    let causes = outbox
+        .operations()
+        .message_causes(100)
+        .await
+        .unwrap()
+        .causes;
     assert_eq!(causes.iter().map(|cause| cause.dead).sum::<u64>(), 4);
     assert_eq!(
         outbox
@@ -150,8 +155,8 @@ async fn another_tool_can_run_the_upgrade<DB: TestDatabase>() {
     }
     let causes = fixture
         .outbox
-        .dead_letters()
-        .causes(100)
+        .operations()
+        .message_causes(100)
         .await
         .unwrap()
         .causes;

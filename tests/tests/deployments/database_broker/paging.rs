@@ -51,7 +51,7 @@ async fn only_the_own_stopped_reader_pages_the_owner<DB: SiteDb>(fixture: Fixtur
         eventually!(relay.backlog().is_some() && codes().await == ["late_reader"]);
         assert!(health.get().is_healthy(), "{}", health.get());
         let mut services = Services::new();
-services.add("shop", shop.clone());
+services.add("shop", shop.operations());
 let problems = services.trace("order-1").await.problems();
         assert!(
             matches!(&problems[0].kind, ProblemKind::LateReaders { groups, .. } if groups == &["billing"]),

@@ -4,6 +4,7 @@ mod arguments;
 mod length;
 mod links;
 mod listings;
+mod paths;
 mod published;
 
 use std::fs;
@@ -46,6 +47,9 @@ pub(super) fn step(workspace: &Workspace, policy: Policy, report: &mut Report) -
     })?;
     report.step("length of the book's pages", || {
         length::check(&workspace.root.join("book/src"))
+    })?;
+    report.step("paths in the pages for contributors", || {
+        paths::check(&workspace.root)
     })?;
     report.step("book", || {
         let mdbook = match MDBOOK.locate(workspace, policy) {

@@ -1,4 +1,4 @@
-//! A program with two modules and three releases. The effect of each handler is an event.
+//! A program with two modules and three releases. The effect of each handler is an event. Version 0.1.28 compiles it too.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};

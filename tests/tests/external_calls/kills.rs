@@ -193,27 +193,27 @@ async fn kill_under_load<DB: TestDatabase>(fixture: Fixture<DB>, bank: Bank) {
     bank.reconcile(&fixture, payments).await;
 }
 
-/// This version can begin a call without parking its message, which version 0.1.19 never does.
+/// The previous release continues the calls of this one.
 #[cfg(feature = "all-tests")]
 mod slow {
     use super::*;
 
     async fn bank_with_old_survivor() -> Bank {
         let module = "tests/external_calls/transfers.rs";
-        let old = outbox_tests::build_old_program(env!("CARGO_TARGET_TMPDIR"), "payer", module);
+        let old = outbox_tests::build_old_program(env!("CARGO_TARGET_TMPDIR"), "payer", &[module]);
         Bank::start(Some(old)).await
     }
 
     #[ignore = "needs PostgreSQL"]
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    async fn version_0_1_19_charges_once_after_a_crash_at_each_step_on_postgres() {
+    async fn version_0_1_28_charges_once_after_a_crash_at_each_step_on_postgres() {
         let bank = bank_with_old_survivor().await;
         crash_at_each_step(outbox_tests::postgres().await, bank).await;
     }
 
     #[ignore = "needs PostgreSQL"]
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    async fn the_books_agree_after_kills_beside_version_0_1_19_on_postgres() {
+    async fn the_books_agree_after_kills_beside_version_0_1_28_on_postgres() {
         let bank = bank_with_old_survivor().await;
         kill_under_load(outbox_tests::postgres().await, bank).await;
     }

@@ -1,4 +1,4 @@
-//! The program that `kills.rs` kills. Version 0.1.19 compiles it too.
+//! The program that `kills.rs` kills. Version 0.1.28 compiles it too.
 
 use std::env;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! The databases of each release open and drain.
+//! The databases of each release open and drain, and the previous release runs beside this one.
 
 /// Runs tests that are generic over the database, and create their own.
 macro_rules! on_each_database {
@@ -24,6 +24,11 @@ mod checksums;
 mod programs;
 mod refusals;
 mod upgrade;
+
+#[path = ""]
+mod slow {
+    mod deployment;
+}
 
 use outbox_tests::{Fixture, TestDatabase};
 

@@ -165,18 +165,11 @@ mod shapes {
 }
 
 mod more {
-    use std::sync::atomic::Ordering;
-
-    use outbox_runtime::dead_letters::ParkedFilter;
-    use outbox_test_support::eventually;
-
     use super::*;
-    use crate::program::{BILLING, SHOP};
-    use crate::site::{note, start};
 
     #[ignore = "needs PostgreSQL"]
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    async fn beside_version_0_1_19_on_postgres() {
+    async fn beside_version_0_1_28_on_postgres() {
         let old = old_worker::build();
         for number in 110..112 {
             Box::pin(play(
@@ -187,51 +180,6 @@ mod more {
             ))
             .await;
         }
-    }
-
-    /// `UPGRADING.md` has the result.
-    #[ignore = "needs PostgreSQL"]
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    async fn version_0_1_19_takes_over_a_backlog_and_repeats_a_discarded_message_on_postgres() {
-        let (old, fixture) = (old_worker::build(), outbox_tests::postgres().await);
-        let mut life = Life::new(Site::new(fixture).await, database(), 1, true);
-        life.deploy(0).await;
-        life.site.settle().await;
-        life.fall_behind("sums").await;
-        // Only the last event of order 0 may fail, so `orders` first finishes the earlier ones.
-        eventually!(!life.site.behind().await.contains("orders"));
-        life.site.trouble.has_bug.store(true, Ordering::SeqCst);
-        let process = life.site.on_database(0);
-        life.site.commit(&process, 0, 1..400).await;
-        life.site.commit(&process, 0, 0..1).await;
-        let dead = "SELECT count(*) FROM outbox_parked WHERE state = 'dead'";
-        life.site.fixture.wait_for(dead, 1).await;
-        let (shop, filter) = (
-            &life.site.operator[SHOP],
-            ParkedFilter::new().consumer("orders"),
-        );
-        shop.dead_letters()
-            .discard(filter, note())
-            .finish()
-            .await
-            .unwrap();
-        life.stop_all().await;
-        assert!(
-            life.site
-                .behind()
-                .await
-                .is_superset(&["orders", "sums"].into())
-        );
-
-        let worker = OldWorker::start(&old, &life.site.fixture.url);
-        let billing = start(process.worker(BILLING)).await;
-        eventually!(
-            life.site.behind().await.is_empty(),
-            "{:?}",
-            life.site.behind().await
-        );
-        billing.shutdown().await.unwrap();
-        worker.stop();
     }
 
     lives! {

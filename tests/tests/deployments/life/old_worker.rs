@@ -1,4 +1,4 @@
-//! A worker of version 0.1.19, with the handlers of `program.rs`.
+//! A worker of version 0.1.28, with the handlers of `program.rs`.
 
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
@@ -6,7 +6,7 @@ use std::process::{Child, Command, Stdio};
 
 pub fn build() -> PathBuf {
     let module = "tests/deployments/program.rs";
-    outbox_tests::build_old_program(env!("CARGO_TARGET_TMPDIR"), "worker", module)
+    outbox_tests::build_old_program(env!("CARGO_TARGET_TMPDIR"), "worker", &[module])
 }
 
 /// Its standard input ends when it is dropped, which shuts it down.

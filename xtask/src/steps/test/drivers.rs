@@ -1,5 +1,7 @@
 //! Checks the workspaces for other libraries: outbox-sea-orm with its examples, and the layered example.
 
+use std::process::Command;
+
 use anyhow::Result;
 use outbox_servers::{Kind, Setup};
 
@@ -27,19 +29,27 @@ pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) 
         }
         report.step(&format!("{folder}: clippy and tests"), || {
             let mut cargo = own.cargo();
-            servers.set_environment(&mut cargo);
-            // For `#[sqlx::test]`.
-            let url = cargo
-                .get_envs()
-                .find(|(name, _)| *name == "OUTBOX_TEST_POSTGRES_URL");
-            let url = url.and_then(|(_, url)| url).map(ToOwned::to_owned);
-            cargo.env("DATABASE_URL", url.unwrap_or_default());
-            // The same folder and flags as in `users.rs`, so that they share the builds of dependencies.
-            cargo.env("CARGO_TARGET_DIR", workspace.target.join("users"));
-            cargo.env("CFLAGS", "-O0").env("CARGO_INCREMENTAL", "0");
-            cargo.env("SQLX_OFFLINE", "true");
+            set_servers(&servers, &mut cargo);
+            set_build_environment(workspace, &mut cargo);
             outcome_of(cargo.args(["test", "--workspace", "--locked"]))
         })?;
     }
     Ok(())
+}
+
+/// Also sets `DATABASE_URL`, for `#[sqlx::test]`.
+pub(super) fn set_servers(servers: &Servers, tests: &mut Command) {
+    servers.set_environment(tests);
+    let postgres = servers
+        .running
+        .iter()
+        .find(|one| one.kind() == Kind::Postgres);
+    tests.envs(postgres.map(|server| ("DATABASE_URL", server.url())));
+}
+
+/// The same folder and flags as in `users.rs`, so that they share the builds of dependencies.
+pub(super) fn set_build_environment(workspace: &Workspace, cargo: &mut Command) {
+    cargo.env("CARGO_TARGET_DIR", workspace.target.join("users"));
+    cargo.env("CFLAGS", "-O0").env("CARGO_INCREMENTAL", "0");
+    cargo.env("SQLX_OFFLINE", "true");
 }

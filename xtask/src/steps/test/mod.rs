@@ -16,6 +16,7 @@ pub(super) mod needs;
 mod nextest;
 mod parts;
 mod quick;
+mod releases;
 mod users;
 
 use std::{env, thread};
@@ -125,7 +126,7 @@ pub(super) fn steps(
                 current::steps(workspace, policy, tests.env(SEED, seed.to_string()), report)?;
             }
             Part::Features => features::steps(workspace, policy, report)?,
-            Part::Releases => users::releases(workspace, report)?,
+            Part::Releases => releases::steps(workspace, policy, report)?,
             Part::Users => users::steps(workspace, report)?,
             Part::Drivers => drivers::steps(workspace, policy, report)?,
         }

@@ -38,7 +38,7 @@ const PGBOUNCER: Debian = Debian {
     is_installed: || command::find("pgbouncer").is_some(),
 };
 
-const CURL: Debian = Debian {
+pub(super) const CURL: Debian = Debian {
     package: "curl",
     is_installed: || command::find("curl").is_some(),
 };

@@ -34,7 +34,7 @@ pub(crate) enum Part {
     Features,
     /// The installation from git and from packages
     Users,
-    /// The examples and listings of the releases
+    /// The examples and listings of the previous release
     Releases,
     /// SeaORM, Diesel and tokio-postgres
     Drivers,

@@ -24,23 +24,6 @@ const PACKAGES: [&str; 7] = [
     "outbox-registry",
 ];
 
-/// The releases, each with the changes to its examples and listings that `UPGRADING.md` requires.
-const RELEASES: [(&str, &[[&str; 3]]); 6] = [
-    (
-        "35444fc",
-        &[[
-            "book/listings/tests/brokers.rs",
-            ".replicas(3)",
-            ".replicas(3)?",
-        ]],
-    ),
-    ("280930b", &[]),
-    ("43c6339b", &[]),
-    ("56cfeb96", &[]),
-    ("47008b59", &[]),
-    ("3cad16b8", &[]),
-];
-
 struct User<'a> {
     workspace: &'a Workspace,
     home: tempfile::TempDir,
@@ -68,20 +51,6 @@ pub(super) fn steps(workspace: &Workspace, report: &mut Report) -> Result<()> {
         "the packages, and the quick start's program with them",
         || user.package(),
     )?;
-    Ok(())
-}
-
-/// Compiles the examples and listings of each release with today's crates.
-pub(super) fn releases(workspace: &Workspace, report: &mut Report) -> Result<()> {
-    let home = tempfile::tempdir()?;
-    let user = User { workspace, home };
-    if !report.step("a copy of the repository", || user.copy_repository())? {
-        return Ok(());
-    }
-    for (commit, changes) in RELEASES.into_iter().rev() {
-        let name = format!("the examples and listings of {commit}");
-        report.step(&name, || user.check_release(commit, changes))?;
-    }
     Ok(())
 }
 
@@ -236,58 +205,6 @@ impl User<'_> {
         let macros = unpacked("outbox-macros");
         let patch = format!("[patch.crates-io]\noutbox-macros = {{ path = {macros:?} }}\n");
         self.run_quick_start(&format!("path = {runtime:?}"), &patch)
-    }
-
-    /// Checks the examples and listings of a release with the crates of the checkout.
-    fn check_release(&self, commit: &str, changes: &[[&str; 3]]) -> Result<Outcome> {
-        let (root, folder) = (&self.workspace.root, self.folder(commit));
-        let archive = folder.with_extension("tar");
-        let mut git = Command::new("git");
-        git.args(["-c", "safe.directory=*", "archive", commit]);
-        if process::capture(git.arg("--output").arg(&archive).current_dir(root)).is_err() {
-            return Ok(Outcome::NotExercised(format!(
-                "the clone lacks the commit {commit}"
-            )));
-        }
-        fs::create_dir(&folder)?;
-        succeed(
-            Command::new("tar")
-                .arg("-xf")
-                .arg(archive)
-                .current_dir(&folder),
-        )?;
-        let manifest = fs::read_to_string(folder.join("Cargo.toml"))?;
-        let (_, settings) = manifest
-            .split_once("[workspace.package]")
-            .context("no package settings")?;
-        // Only our own crates require each other's exact version.
-        let settings = settings.replace("version = \"=0.1.", "version = \"0.1.");
-        let current = format!("path = \"{}/outbox-", self.folder("repository").display());
-        // The layered example is a workspace of its own.
-        let members = r#"[workspace]
-            resolver = "3"
-            members = ["book/listings", "examples/*"]
-            exclude = ["examples/layered"]
-            [workspace.package]"#;
-        fs::write(
-            folder.join("Cargo.toml"),
-            [members, &settings.replace("path = \"outbox-", &current)].concat(),
-        )?;
-        // With the same versions, the releases share the builds of their dependencies.
-        fs::copy(root.join("Cargo.lock"), folder.join("Cargo.lock"))?;
-        // It only speeds up the build of the tests, and uses hidden items.
-        let generics = folder.join("tests/generics/src/lib.rs");
-        if generics.exists() {
-            fs::write(generics, "//! Empty.\n")?;
-        }
-        for [file, old, new] in changes {
-            let file = folder.join(file);
-            fs::write(&file, fs::read_to_string(&file)?.replace(old, new))?;
-        }
-        succeed(
-            self.cargo(&folder)
-                .args(["check", "--workspace", "--all-targets"]),
-        )
     }
 }
 

@@ -11,29 +11,8 @@ use sqlx::{Postgres, Sqlite};
 
 use crate::command::{command, outbox};
 
-/// Each line has a command, a colon, and the paths in its JSON for the release's SQLite database.
-const FIELDS: [(Release, &str); 5] = [
-    (
-        Release::FORMAT_2,
-        include_str!("../../../tests/released/280930b/command-fields.txt"),
-    ),
-    (
-        Release::FORMAT_3,
-        include_str!("../../../tests/released/43c6339b/command-fields.txt"),
-    ),
-    (
-        Release::FORMAT_4,
-        include_str!("../../../tests/released/56cfeb96/command-fields.txt"),
-    ),
-    (
-        Release::FORMAT_5,
-        include_str!("../../../tests/released/47008b59/command-fields.txt"),
-    ),
-    (
-        Release::FORMAT_6,
-        include_str!("../../../tests/released/3cad16b8/command-fields.txt"),
-    ),
-];
+/// Each line has a format, a command, a colon, and paths in the JSON that version 0.1.28 prints for that database.
+const FIELDS: &str = include_str!("../../../tests/released/8b12360b/command-fields.txt");
 
 /// Adds the paths of a value and of all values in it.
 fn add_paths(value: &Value, path: &str, paths: &mut BTreeSet<String>) {
@@ -55,13 +34,23 @@ fn add_paths(value: &Value, path: &str, paths: &mut BTreeSet<String>) {
 
 #[tokio::test]
 async fn all_released_json_fields_exist() {
-    for (release, list) in FIELDS {
-        assert_fields(&release.restore().await, list).await;
+    for (format, release) in [
+        ("2 ", Release::FORMAT_2),
+        ("3 ", Release::FORMAT_3),
+        ("4 ", Release::FORMAT_4),
+        ("5 ", Release::FORMAT_5),
+        ("6 ", Release::FORMAT_6),
+        ("7 ", Release::FORMAT_7),
+    ] {
+        let fixture = release.restore().await;
+        outbox(&fixture.url, "migrate").await.check(0, &[]);
+        assert_fields(&fixture, format).await;
     }
 }
 
-async fn assert_fields(fixture: &Fixture<Sqlite>, list: &str) {
-    for (arguments, fields) in list.lines().map(|line| line.split_once(": ").unwrap()) {
+async fn assert_fields(fixture: &Fixture<Sqlite>, format: &str) {
+    let lines = FIELDS.lines().filter_map(|line| line.strip_prefix(format));
+    for (arguments, fields) in lines.map(|line| line.split_once(": ").unwrap()) {
         let output = outbox(
             &format!("shop={}", fixture.url),
             &format!("{arguments} --json"),

@@ -194,6 +194,17 @@ async fn the_sixth_program_drains_its_database_on_mysql() {
     run(env!("CARGO_BIN_EXE_v6_program"), &["read", &url]).await;
 }
 
+#[tokio::test]
+#[ignore = "needs MySQL"]
+async fn the_seventh_program_drains_its_database_on_mysql() {
+    let url = restore_on_mysql(
+        include_str!("../../8b12360b/mysql.sql"),
+        include_str!("../../8b12360b/mariadb.sql"),
+    )
+    .await;
+    run(env!("CARGO_BIN_EXE_v7_program"), &["read", &url]).await;
+}
+
 async fn only_an_upgraded_database_keeps_everything_by_default<DB: TestDatabase>() {
     let upgraded = Release::FORMAT_1.restore::<DB>().await;
     let output = drain(&upgraded).await;

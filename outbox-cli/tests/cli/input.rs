@@ -1,5 +1,7 @@
 //! Input as people type and save it.
 
+use std::path::Path;
+
 use clap::{CommandFactory, Parser};
 use outbox_cli::Cli;
 use outbox_runtime::inspect::text::nearest;
@@ -35,7 +37,9 @@ async fn times_and_ages_have_their_value_and_ambiguous_ones_a_warning() {
             "2026-12-25T09:00:00.123456Z",
             "",
         ),
-        ("2026-12-25 9:00:00 -0530\r", "2026-12-25T14:30:00Z", ""),
+        ("2026-12-25 09:00:00-0530\r", "2026-12-25T14:30:00Z", ""),
+        ("2026-12-25T08:00:00Z", "2026-12-25T08:00:00Z", ""),
+        ("2026-12-25 08:00 UTC", "2026-12-25T08:00:00Z", ""),
         ("2026-12-25", "2026-12-25T00:00:00Z", ""),
     ] {
         let (time, stderr) = since(&fixture.url, typed).await;
@@ -44,7 +48,9 @@ async fn times_and_ages_have_their_value_and_ambiguous_ones_a_warning() {
     }
     for (typed, minutes, warning) in [
         ("30M", 30, "read as minutes"),
-        ("1H30M", 90, ""),
+        ("2H", 120, ""),
+        ("1h 30m", 90, ""),
+        ("now", 0, ""),
         ("1.5 Hours ago", 90, ""),
     ] {
         let (before, age) = (OffsetDateTime::now_utc(), time::Duration::minutes(minutes));
@@ -53,12 +59,17 @@ async fn times_and_ages_have_their_value_and_ambiguous_ones_a_warning() {
         assert!(stderr.contains(warning) && stderr.is_empty() == warning.is_empty());
     }
     // Minutes would delete more.
-    let purge = outbox(&fixture.url, "purge --older-than 6M --dry-run").await;
-    purge.check(0, &["read as months", "older than 182d"]);
+    for arguments in ["purge --older-than 6M --dry-run", "reconcile --before 6M"] {
+        let refused = outbox(&fixture.url, arguments).await;
+        refused.check(2, &["write `m` for minutes, or `months`"]);
+    }
+    let purge = outbox(&fixture.url, "purge --older-than 6months --dry-run").await;
+    purge.check(0, &["older than 182d"]);
     for typed in [
         "2026-12-25 10:00 CET",
         "2026-12-25 10:00 PM",
         "2026-12-25 10:00 UTC+1",
+        "2026-12-25T10:00[Europe/Berlin]",
         "01/02/2026",
         "30",
         "1,5h",
@@ -184,41 +195,21 @@ fn only_plausible_names_are_suggested() {
     assert!(nearest("stock", known).is_empty() && nearest("", known).is_empty());
 }
 
+async fn settle(url: &str, id: i64, answer: &str) -> Output {
+    let arguments = format!("calls settle {id} {CONFIRMED} --happened");
+    run(url, &Vec::from_iter(arguments.split(' ').chain([answer]))).await
+}
+
 #[tokio::test]
-async fn an_answer_is_read_in_any_encoding_or_its_mistake_is_named() {
+async fn an_answer_is_read_from_an_argument_a_file_or_the_standard_input() {
     let fixture = outbox_tests::sqlite().await;
     let (url, folder) = (&fixture.url, tempfile::tempdir().unwrap());
-    let (json, file) = (
-        "{\r\n \"name\": \"Zoë\"\r\n}",
-        folder.path().join("my answer.json"),
-    );
-    let saved = format!("\u{feff}{json}\r\n");
-    let settle = async |id: i64, answer: &str| {
-        let id = id.to_string();
-        run(
-            url,
-            &[
-                "calls",
-                "settle",
-                &id,
-                "--happened",
-                answer,
-                "--yes",
-                "--by=ada",
-                "--reason=found",
-            ],
-        )
-        .await
-    };
-    let from_file = format!("@{}", file.display());
-    for bytes in [
-        saved.as_bytes().to_vec(),
-        saved.encode_utf16().flat_map(u16::to_le_bytes).collect(),
-        json.encode_utf16().flat_map(u16::to_be_bytes).collect(),
-    ] {
-        std::fs::write(&file, bytes).unwrap();
+    let json = "{\r\n \"name\": \"Zoë\"\r\n}";
+    let (saved, file) = (format!("{json}\r\n"), folder.path().join("my answer.json"));
+    std::fs::write(&file, &saved).unwrap();
+    for answer in [json, &format!("@{}", file.display())] {
         let id = add_call(&fixture, None).await;
-        settle(id, &from_file).await.check(0, &["Done"]);
+        settle(url, id, answer).await.check(0, &["Done"]);
     }
     let id = add_call(&fixture, None).await;
     let piped = format!("calls settle {id} --happened - {CONFIRMED}");
@@ -227,20 +218,42 @@ async fn an_answer_is_read_in_any_encoding_or_its_mistake_is_named() {
         .check(0, &["Done"]);
     assert_eq!(
         fixture.texts("SELECT answer FROM inbox_call").await,
-        [json; 4]
+        [json; 3]
     );
+}
 
-    std::fs::write(&file, b"\"Zo\xeb\"").unwrap();
-    for (answer, cause) in [
-        (&*from_file, "save it as UTF-8"),
-        ("{“card”: “secret”}", "typographic quotes"),
-        (
-            "{\"card\": \"secret\",}",
-            "column 19; remove the trailing comma",
-        ),
-        ("{card: secret}", "which a shell removes"),
+#[tokio::test]
+async fn an_unreadable_answer_is_refused_with_its_cause_and_is_not_printed() {
+    let fixture = outbox_tests::sqlite().await;
+    let (id, folder) = (add_call(&fixture, None).await, tempfile::tempdir().unwrap());
+    let refuse = async |answer: &str, parts: &[&str]| {
+        let refused = settle(&fixture.url, id, answer).await;
+        refused.check(2, parts);
+        assert!(!refused.stderr.contains("secret") && refused.stdout.is_empty());
+    };
+    let refuse_file = async |path: &Path, cause: &str| {
+        let path = path.to_str().unwrap();
+        refuse(&format!("@{path}"), &[&format!("`{path}`"), cause]).await;
+    };
+    let file = folder.path().join("answer.json");
+    refuse_file(&file, "No such file").await;
+    refuse_file(folder.path(), "Is a directory").await;
+
+    let utf_16 = |text: &str| Vec::from_iter(text.encode_utf16().flat_map(u16::to_le_bytes));
+    let large = format!("\"secret {}\"", "é".repeat(8 << 20));
+    for (bytes, cause) in [
+        (large.into_bytes(), "larger than 16 MiB"),
+        (utf_16("\u{feff}\"secret\""), "valid UTF-8"),
+        (utf_16("\"secret\""), "must be JSON in UTF-8"),
+        (b"\"secret Zo\xeb\"".to_vec(), "valid UTF-8"),
+        ("\u{feff}\"secret\"".into(), "byte order mark"),
+        ("{\n\"card\": secret}".into(), "at line 2 column 9"),
+        (Vec::new(), "EOF while parsing"),
     ] {
-        let refused = settle(id, answer).await;
-        assert!(!refused.check(2, &[cause]).stderr.contains("secret"));
+        std::fs::write(&file, bytes).unwrap();
+        refuse_file(&file, cause).await;
     }
+    refuse("{card: secret}", &["must be JSON", "at line 1 column 2"]).await;
+    let states = fixture.texts("SELECT state FROM inbox_call").await;
+    assert_eq!(states, ["unknown"]);
 }

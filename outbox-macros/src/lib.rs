@@ -55,7 +55,7 @@ use self::output::expand;
 /// | `upcast_from = OrderPaidV1` | The type of the previous version. Its payloads are converted with `From<OrderPaidV1>`. | none |
 /// | `serde = custom` | You implement `Serialize` and `Deserialize` yourself. | derived |
 /// | `transparent` | For an enum whose variants each wrap one event, instead of the keys above. The enum can be raised and handled, but only the event inside is stored. | off: an enum is one event |
-/// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
+/// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///
 /// The attribute derives serde's `Serialize` and `Deserialize`, unless you derive them. `#[serde(...)]` works as usual.
 ///
@@ -144,7 +144,7 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `persistence = custom` | You implement `CustomPersistence`. | generated |
 /// | `require_event` | An `add`, a `remove` or a `save` of a change fails unless the aggregate has raised an event. | off |
 /// | `stored_copy` | Generates the method `stored_copy`, which clones the fields without the pending events, for a fake repository. | off |
-/// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
+/// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///
 /// On a field, `#[aggregate(...)]` with:
 ///
@@ -295,7 +295,7 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `expires_after = "10m"` | Skips a message that is older, by the database's clock. Needs the feature `sequences`. | no limit |
 /// | `after = charge` | An [external call](macro@external_call) that is made first. Its `Answer` can be the third argument. | none |
 /// | `final_failure = failed` | A `fn(Envelope<Event>) -> OtherEvent`. When a message would become a dead letter, the returned event is raised, and the message is discarded. `failure_event = failed` raises the event only after a failure without an effect, and leaves the dead letter. | none |
-/// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
+/// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///
 /// Placeholders of the key: `{message_id}`, `{correlation_id}`, `{causation_id}`,
 /// `{aggregate_id}`, `{aggregate_type}`, `{event_type}`, `{schema_version}`, `{sequence}`, and fields of
@@ -362,7 +362,7 @@ pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStr
 /// | `concurrency = 4` | Maximum number of requests at the same time in each instance, from 1 to 1,000. | 16 |
 /// | `rate_limit = "10/s"` | Maximum rate of the requests of all instances, from `1/d` to `10000/s`; also `300/5m`. The burst is at most two requests and those of half a second. | no limit |
 /// | `handler`, `handler(key = "{event.order_id}")` | Generates an empty handler for a call whose answer is `()`, such as an e-mail. Alone, it makes one call for each message. It takes the arguments of `#[idempotent_handler]` except `sequence` and `expires_after`; the default `consumer` is the call's `name`. | you write a handler with `after` |
-/// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
+/// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///
 /// | `on_unknown` | effect |
 /// |---|---|
@@ -437,7 +437,7 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `events(A, B)` | The events that the saga can raise, including compensations. | none |
 /// | `version = 2` | The version of the stored state. | 1 |
 /// | `upcast_from = FulfilmentV1` | The state of the previous version: a struct with `#[saga(id = ..)]` and no methods. Implement `From` to convert it. | none |
-/// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
+/// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///
 /// The attribute derives `Serialize` and `Deserialize` with `deny_unknown_fields`, so an older release never drops a
 /// newer field. Add `#[serde(deny_unknown_fields)]` to nested types yourself. `#[serde(flatten)]` and `#[serde(skip)]`
@@ -455,7 +455,7 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `wait_for_start = "10m"` | How long such events wait for the start; `none` ignores them at once. It requires `without_start`. | 1 day |
 /// | `restartable = true` | Allows an id to start again after its end. | `false` |
 /// | `unique_across_tenants`, `without_tenant` | In a service with tenants: the id needs no tenant; a message may lack the tenant. | off |
-/// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
+/// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///
 /// | method | effect |
 /// |---|---|

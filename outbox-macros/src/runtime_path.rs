@@ -1,10 +1,8 @@
 //! The path of the runtime in generated code.
 
-mod manifest;
-
 use proc_macro2::{Span, TokenStream, TokenTree};
 use quote::{ToTokens, quote, quote_spanned};
-use syn::{Ident, LitStr};
+use syn::LitStr;
 
 use crate::diagnostics::Diagnostics;
 
@@ -13,12 +11,10 @@ use crate::diagnostics::Diagnostics;
 pub(crate) struct RuntimePath(TokenStream);
 
 impl RuntimePath {
-    /// The path in `crate = "..."`. Default: the name of the dependency.
+    /// The path in `crate = "..."`. Default: `::outbox_runtime`.
     pub(crate) fn resolve(argument: Option<&LitStr>, diagnostics: &Diagnostics) -> Self {
         let Some(literal) = argument else {
-            let name =
-                manifest::runtime_name().and_then(|name| syn::parse_str::<Ident>(&name).ok());
-            return name.map_or_else(Self::default, |name| Self(quote!(::#name)));
+            return Self::default();
         };
         match literal.parse_with(syn::Path::parse_mod_style) {
             Ok(path) => Self(path.to_token_stream()),

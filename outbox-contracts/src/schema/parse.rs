@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, HashMap};
 use std::ops::RangeInclusive;
 
+use percent_encoding::percent_decode_str;
 use serde_json::{Map, Value};
 
 use super::model::{Field, Kind, List, Model, Node, Object, Variant};
@@ -135,7 +136,7 @@ impl<'a> Parser<'a> {
     fn resolve(&self, target: &Value) -> Result<&'a Value> {
         let pointer = target.as_str().and_then(|target| target.strip_prefix('#'));
         let found = pointer
-            .and_then(percent_decode)
+            .and_then(|pointer| percent_decode_str(pointer).decode_utf8().ok())
             .and_then(|pointer| self.root.pointer(&pointer));
         found.ok_or_else(|| format!("the `$ref` {target} is not in the schema"))
     }
@@ -388,15 +389,4 @@ fn integer_range(format: &str) -> Option<(i128, i128)> {
         "uint128" => (0, i128::MAX),
         _ => return None,
     })
-}
-
-fn percent_decode(text: &str) -> Option<String> {
-    let mut parts = text.split('%');
-    let mut bytes = parts.next()?.as_bytes().to_vec();
-    for part in parts {
-        let (code, rest) = part.split_at_checked(2)?;
-        bytes.push(u8::from_str_radix(code, 16).ok()?);
-        bytes.extend(rest.bytes());
-    }
-    String::from_utf8(bytes).ok()
 }

@@ -1,6 +1,7 @@
 //! Finds the key that was probably meant by a misspelled one.
 
 use proc_macro2::{TokenStream, TokenTree};
+use strsim::osa_distance;
 
 /// Whether an argument ends with a list of types, as `emits(OrderPaid)` does.
 pub(super) fn ends_with_types(argument: &TokenStream) -> bool {
@@ -21,13 +22,13 @@ pub(crate) fn closest<'a>(typed: &str, names: impl Iterator<Item = &'a str>) -> 
     let typed = typed.to_lowercase();
     names
         .filter(|name| is_typing_error(&typed, name))
-        .min_by_key(|name| distance(&typed, name))
+        .min_by_key(|name| osa_distance(&typed, name))
 }
 
 /// Compares word by word, because another word or a prefix can reverse the meaning: `with_tenant`, `ungrouped`.
 fn is_typing_error(typed: &str, name: &str) -> bool {
     let is_near = |typed: &str, word: &str, limit| {
-        typed.chars().next() == word.chars().next() && distance(typed, word) <= limit
+        typed.chars().next() == word.chars().next() && osa_distance(typed, word) <= limit
     };
     let mut pairs = typed.split('_').zip(name.split('_'));
     is_near(&typed.replace('_', ""), &name.replace('_', ""), 1)
@@ -35,50 +36,9 @@ fn is_typing_error(typed: &str, name: &str) -> bool {
             && pairs.all(|(typed, word)| is_near(typed, word, (typed.len() / 3).clamp(1, 2)))
 }
 
-/// The number of typing errors between two names: insertions, deletions, replacements and swaps of
-/// neighbours (optimal string alignment distance).
-fn distance(left: &str, right: &str) -> usize {
-    let right: Vec<char> = right.chars().collect();
-    let mut before: Vec<usize> = Vec::new();
-    let mut above: Vec<usize> = (0..=right.len()).collect();
-    let mut previous = None;
-    for (row, character) in left.chars().enumerate() {
-        let mut current = vec![row + 1];
-        for (column, other) in right.iter().enumerate() {
-            let at = |line: &[usize], index: usize| line.get(index).copied().unwrap_or(usize::MAX);
-            let replaced = at(&above, column) + usize::from(character != *other);
-            let removed = at(&above, column + 1) + 1;
-            let inserted = at(&current, column) + 1;
-            let mut best = replaced.min(removed).min(inserted);
-            let swapped = column
-                .checked_sub(1)
-                .filter(|earlier| {
-                    right.get(*earlier) == Some(&character) && previous == Some(*other)
-                })
-                .map(|earlier| at(&before, earlier) + 1);
-            if let Some(swapped) = swapped {
-                best = best.min(swapped);
-            }
-            current.push(best);
-        }
-        before = std::mem::replace(&mut above, current);
-        previous = Some(character);
-    }
-    above.last().copied().unwrap_or(usize::MAX)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn distances() {
-        assert_eq!(distance("version", "version"), 0);
-        assert_eq!(distance("verison", "version"), 1);
-        assert_eq!(distance("versions", "version"), 1);
-        assert_eq!(distance("key", "name"), 4);
-        assert_eq!(distance("", "key"), 3);
-    }
 
     #[test]
     fn a_name_with_another_meaning_is_not_suggested() {

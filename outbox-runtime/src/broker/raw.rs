@@ -129,12 +129,6 @@ impl<'a> FromIterator<(Cow<'a, str>, Cow<'a, str>)> for Headers<'a> {
     }
 }
 
-/// Like [`String::from_utf8_lossy`], but faster for valid text.
-#[cfg(any(feature = "kafka", feature = "redis"))]
-pub(super) fn text_of(bytes: &[u8]) -> Cow<'_, str> {
-    str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed)
-}
-
 /// Converts a Unix time in milliseconds.
 #[cfg(any(feature = "kafka", feature = "rabbitmq", feature = "redis"))]
 pub(super) fn time_of_millis(milliseconds: i64) -> Option<OffsetDateTime> {

@@ -1,5 +1,6 @@
 use std::fmt::{self, Display, Write};
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use sha2::{Digest, Sha256};
 
 /// Maximum length of a key. The end of a longer key is replaced by a hash.
@@ -82,12 +83,7 @@ impl KeyWriter {
             prefix -= 1;
         }
         let prefix = self.key.get(..prefix).unwrap_or_default();
-        let mut key = format!("{prefix}#");
-        for byte in hash {
-            // Writing to a `String` never fails.
-            let _ = write!(key, "{byte:02x}");
-        }
-        Ok(key)
+        Ok(format!("{prefix}#{}", hex::encode(hash)))
     }
 }
 
@@ -116,18 +112,18 @@ pub fn write_composite_id(f: &mut fmt::Formatter<'_>, parts: &[&dyn Display]) ->
     f.pad(&text)
 }
 
+/// All but the unreserved characters of a URL. Stored keys depend on this set.
+pub(super) const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'-')
+    .remove(b'.')
+    .remove(b'_')
+    .remove(b'~');
+
 struct Escape<'a>(&'a mut String);
 
 impl Write for Escape<'_> {
     fn write_str(&mut self, text: &str) -> fmt::Result {
-        for byte in text.bytes() {
-            match byte {
-                b'A'..=b'Z' | b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.' | b'_' | b'~' => {
-                    self.0.push(char::from(byte));
-                }
-                _ => write!(self.0, "%{byte:02X}")?,
-            }
-        }
+        self.0.extend(utf8_percent_encode(text, ESCAPED));
         Ok(())
     }
 }

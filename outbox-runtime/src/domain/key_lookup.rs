@@ -3,7 +3,9 @@
 //! A user passes either the stored key or the template filled with plain values. They differ if a value is
 //! percent-encoded, or if the key ends in a hash.
 
-use super::key::{KeyWriter, MAX_KEY_BYTES};
+use percent_encoding::{percent_decode_str, utf8_percent_encode};
+
+use super::key::{ESCAPED, KeyWriter, MAX_KEY_BYTES};
 
 /// Maximum number of ways to split a text into values.
 const MAX_SPLITS: usize = 64;
@@ -113,26 +115,9 @@ fn split<'t>(
 
 /// Whether [`KeyWriter`] writes this text for some value.
 fn is_encoded(text: &str) -> bool {
-    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
-    let digit = |byte: Option<u8>| {
-        let byte = byte.filter(|byte| !byte.is_ascii_lowercase())?;
-        u8::try_from(char::from(byte).to_digit(16)?).ok()
-    };
-    if text == "%-" {
-        return true;
-    }
-    let (mut bytes, mut value) = (text.bytes(), Vec::new());
-    while let Some(byte) = bytes.next() {
-        match byte {
-            b'%' => match digit(bytes.next()).zip(digit(bytes.next())) {
-                Some((high, low)) if !is_plain(high * 16 + low) => value.push(high * 16 + low),
-                _ => return false,
-            },
-            byte if is_plain(byte) => value.push(byte),
-            _ => return false,
-        }
-    }
-    str::from_utf8(&value).is_ok()
+    let value = percent_decode_str(text).decode_utf8();
+    text == "%-"
+        || value.is_ok_and(|value| utf8_percent_encode(&value, ESCAPED).to_string() == text)
 }
 
 /// Whether the text has the form of a long key. Its prefix ends between two characters, so it can be 3 bytes shorter.

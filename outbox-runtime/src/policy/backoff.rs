@@ -54,6 +54,13 @@ impl Backoff {
         let max = self.max_delay(failed_attempts).min(LONGEST_DELAY);
         Duration::try_from_secs_f64(max.as_secs_f64() * random()).unwrap_or(max)
     }
+
+    /// Returns a random delay between [`max_delay`](Self::max_delay) and twice that. It suits a wait for another
+    /// transaction, where a delay near zero would waste an attempt.
+    pub(crate) fn long_delay(&self, failed_attempts: u32) -> Duration {
+        self.max_delay(failed_attempts)
+            .saturating_add(self.delay(failed_attempts))
+    }
 }
 
 /// Initial delay 100 ms, maximum 30 s.
@@ -81,6 +88,13 @@ mod tests {
         assert!(delays.iter().all(|delay| *delay <= Duration::from_secs(8)));
         assert!(delays.iter().any(|delay| *delay < Duration::from_secs(2)));
         assert!(delays.iter().any(|delay| *delay > Duration::from_secs(6)));
+    }
+
+    #[test]
+    fn a_long_delay_is_between_the_maximum_and_twice_that() {
+        let backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(8));
+        let range = Duration::from_secs(4)..=Duration::from_secs(8);
+        assert!((0..1000).all(|_| range.contains(&backoff.long_delay(3))));
     }
 
     #[test]

@@ -53,11 +53,7 @@ impl Declared {
         Ok(Self {
             name,
             event,
-            fingerprint: hash
-                .iter()
-                .take(16)
-                .map(|byte| format!("{byte:02x}"))
-                .collect(),
+            fingerprint: hex::encode(hash.split_at(16).0),
             cron,
             waits_since: None,
         })

@@ -4,6 +4,7 @@
 //! not show how long a run really takes. So each run is listed once it has lasted for 5 s, and short ones cost no lock.
 
 use std::collections::BTreeMap;
+use std::mem::DropGuard;
 use std::pin::pin;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -39,8 +40,6 @@ pub(crate) struct LongRun {
     pub(crate) occurred_at: Option<OffsetDateTime>,
 }
 
-struct Listed<'a>(&'a LongRuns, u64);
-
 impl LongRuns {
     /// Runs `work`, and lists it from [`LONG_RUN`] on, until it ends or is cancelled.
     pub(crate) async fn observe<T>(&self, run: LongRun, work: impl Future<Output = T>) -> T {
@@ -48,8 +47,11 @@ impl LongRuns {
         if let Ok(result) = timeout(LONG_RUN, work.as_mut()).await {
             return result;
         }
-        let listed = Listed(self, self.next.fetch_add(1, Ordering::Relaxed));
-        lock(&self.all).insert(listed.1, (start, run));
+        let id = self.next.fetch_add(1, Ordering::Relaxed);
+        lock(&self.all).insert(id, (start, run));
+        let _listed = DropGuard::new(id, |id| {
+            lock(&self.all).remove(&id);
+        });
         work.await
     }
 
@@ -64,11 +66,5 @@ impl LongRuns {
     pub(crate) fn list(&self) -> Vec<(Duration, LongRun)> {
         let all = lock(&self.all);
         Vec::from_iter(all.values().map(|(start, run)| (start.elapsed(), *run)))
-    }
-}
-
-impl Drop for Listed<'_> {
-    fn drop(&mut self) {
-        lock(&self.0.all).remove(&self.1);
     }
 }

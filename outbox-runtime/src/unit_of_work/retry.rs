@@ -4,23 +4,21 @@ use std::iter;
 use std::pin::pin;
 use std::time::Duration;
 
-use backon::{BackoffBuilder, ExponentialBuilder};
-
 use super::forgotten::{Notes, scoped_with};
 use super::outbox::Outbox;
+use crate::backoff::Backoff;
 use crate::store::{self, Backend, ConflictMark};
 
 /// Maximum number of attempts of [`Outbox::retry`], including the first one.
-const MAX_ATTEMPTS: usize = 10;
+const MAX_ATTEMPTS: u32 = 10;
 /// Maximum number of attempts that fail to add the same id. After a race, the next attempt finds the aggregate.
 const MAX_LOST_RACES: usize = 3;
-const MIN_DELAY: Duration = Duration::from_millis(2);
-const MAX_DELAY: Duration = Duration::from_millis(200);
+const BACKOFF: Backoff = Backoff::new(Duration::from_millis(2), Duration::from_millis(200));
 
 impl<DB: Backend> Outbox<DB> {
     /// Runs an operation, and retries it after a version conflict or a serialization failure.
     ///
-    /// It makes up to 10 attempts, with exponential backoff and jitter (2 to 200 ms). The operation must
+    /// It makes up to 10 attempts, with exponential backoff and jitter (2 to 400 ms). The operation must
     /// begin a new unit of work and load its aggregates in each attempt. Its error can be any type that has
     /// the [`Error`](crate::Error) in its [`source`](StdError::source) chain. `#[error(transparent)]` works, too.
     ///
@@ -67,17 +65,11 @@ where
     E: StdError + 'static,
     F: Future<Output = Result<T, E>>,
 {
-    let mut delays = ExponentialBuilder::default()
-        .with_min_delay(MIN_DELAY)
-        .with_max_delay(MAX_DELAY)
-        .with_max_times(MAX_ATTEMPTS - 1)
-        .with_jitter()
-        .build();
     let (mut races, mut attempts, mut conflict) = (LostRaces::default(), 0, None);
     loop {
         attempts += 1;
         // The result ends with this block, so it need not be `Send`.
-        let delay = {
+        {
             let to_lock = conflict.take_if(|_| attempts == MAX_ATTEMPTS);
             let mut attempt = pin!(scoped_with(to_lock, operation()));
             let result = attempt.as_mut().await;
@@ -92,12 +84,11 @@ where
             let repeats = is_version_conflict(error)
                 || is_serialization_failure(error)
                 || notes.lost_race.is_some_and(|id| races.repeats(id));
-            match delays.next() {
-                Some(delay) if repeats => delay,
-                _ => return result,
+            if !repeats || attempts == MAX_ATTEMPTS {
+                return result;
             }
-        };
-        tokio::time::sleep(delay).await;
+        }
+        tokio::time::sleep(BACKOFF.long_delay(attempts)).await;
     }
 }
 

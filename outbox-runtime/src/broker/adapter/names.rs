@@ -25,9 +25,7 @@ pub(crate) fn name_part(text: &str, escape: char, keep_dots: bool, longest: usiz
     if part.len() > longest {
         part.truncate(longest.saturating_sub(HASH));
         part.push('~');
-        for byte in Sha256::digest(text).iter().take(16) {
-            let _ = write!(part, "{byte:02x}");
-        }
+        part += &hex::encode(Sha256::digest(text).split_at(16).0);
     }
     part
 }

@@ -1,5 +1,6 @@
 //! A member of a consumer group. One thread makes all calls that change librdkafka's consumer.
 
+use std::mem::DropGuard;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -69,7 +70,13 @@ impl Member {
     /// It polls even while there is no room, because the group would otherwise consider it dead. It
     /// needs its own thread, because calls of librdkafka may block.
     pub(super) async fn run(self) {
-        let _guard = EndGuard(&self.assignment);
+        // Ends the subscription when the thread ends, even after a panic.
+        let _guard = DropGuard::new(&self.assignment, |assignment| {
+            if !assignment.has_ended() {
+                let error = BrokerError::new("receiving", "the thread of the consumer ended");
+                assignment.fail(error);
+            }
+        });
         let (mut is_paused, mut waking) = (false, None);
         let mut committed_at = Instant::now();
         let (mut broker_checked_at, mut topics_checked_at) = (committed_at, committed_at);
@@ -392,18 +399,6 @@ impl Member {
 /// Whether the text of an error says that stored messages are corrupt.
 fn is_corrupt(reason: &str) -> bool {
     reason.contains("failed CRC32") || reason.contains("MagicByte")
-}
-
-/// Ends the subscription when the thread ends, even after a panic.
-struct EndGuard<'a>(&'a Assignment);
-
-impl Drop for EndGuard<'_> {
-    fn drop(&mut self) {
-        if !self.0.has_ended() {
-            let error = BrokerError::new("receiving", "the thread of the consumer ended");
-            self.0.fail(error);
-        }
-    }
 }
 
 /// Converts positions for librdkafka.

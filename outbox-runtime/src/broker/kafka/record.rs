@@ -10,7 +10,7 @@ use rdkafka::message::{
 
 use crate::broker::cloud_events::{Binding, CloudEventError, encode};
 use crate::broker::options::BrokerOptions;
-use crate::broker::raw::{RawView, text_of, time_of_millis};
+use crate::broker::raw::{RawView, time_of_millis};
 use crate::domain::Message;
 
 const CONTENT_TYPE: &str = "content-type";
@@ -56,7 +56,7 @@ pub(super) fn read<'a>(record: &'a BorrowedMessage<'_>) -> RawView<'a> {
     let mut content_type = None;
     let headers = record.headers().into_iter().flat_map(readable);
     let headers = headers.filter_map(|header| {
-        let value = text_of(header.value.unwrap_or_default());
+        let value = String::from_utf8_lossy(header.value.unwrap_or_default());
         if header.key.eq_ignore_ascii_case(CONTENT_TYPE) {
             content_type = Some(value);
             return None;
@@ -65,7 +65,7 @@ pub(super) fn read<'a>(record: &'a BorrowedMessage<'_>) -> RawView<'a> {
     });
     RawView {
         topic: record.topic(),
-        key: record.key().map(text_of),
+        key: record.key().map(String::from_utf8_lossy),
         headers: headers.collect(),
         content_type,
         body: record.payload().unwrap_or_default(),

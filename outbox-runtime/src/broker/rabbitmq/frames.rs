@@ -126,8 +126,8 @@ fn copy(field: Field, input: &mut &[u8], output: &mut Vec<u8>) -> Option<()> {
             match str::from_utf8(bytes) {
                 Ok(text) => write_text(text, output)?,
                 // Different ids stay different, and have at most 255 bytes.
-                Err(_) if length < 128 => write_text(&hex(bytes), output)?,
-                Err(_) => write_text(&hex(&Sha256::digest(bytes)), output)?,
+                Err(_) if length < 128 => write_text(&hex::encode(bytes), output)?,
+                Err(_) => write_text(&hex::encode(Sha256::digest(bytes)), output)?,
             }
         }
         Table => {
@@ -153,13 +153,6 @@ fn write_text(text: &str, output: &mut Vec<u8>) -> Option<()> {
     output.push(text.len().try_into().ok()?);
     output.extend_from_slice(text.as_bytes());
     Some(())
-}
-
-fn hex(bytes: &[u8]) -> String {
-    let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 0xf]);
-    digits
-        .filter_map(|digit| char::from_digit(digit.into(), 16))
-        .collect()
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 use time::OffsetDateTime;
 
-use crate::broker::raw::{RawView, text_of, time_of_millis};
+use crate::broker::raw::{RawView, time_of_millis};
 
 /// The field of the body.
 pub(super) const DATA: &str = "data";
@@ -49,9 +49,12 @@ pub(super) fn view<'a>(stream: &'a str, id: &str, fields: &'a Fields) -> RawView
         if name == DATA.as_bytes() {
             raw.body = value;
         } else if name.eq_ignore_ascii_case(CONTENT_TYPE.as_bytes()) {
-            raw.content_type = Some(text_of(value));
+            raw.content_type = Some(String::from_utf8_lossy(value));
         } else {
-            return Some((text_of(name), text_of(value)));
+            return Some((
+                String::from_utf8_lossy(name),
+                String::from_utf8_lossy(value),
+            ));
         }
         None
     });

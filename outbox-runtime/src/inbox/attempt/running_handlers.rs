@@ -4,6 +4,7 @@
 //! 30 s degrades the health. If it has set a longer timeout, it does so 30 s after that.
 
 use std::collections::BTreeMap;
+use std::mem::DropGuard;
 use std::pin::pin;
 use std::sync::Mutex;
 use std::time::Duration;
@@ -20,14 +21,6 @@ pub(super) struct RunningHandlers {
     health: HealthHandle,
     metrics: Metrics,
     counts: Mutex<BTreeMap<&'static str, u32>>,
-}
-
-/// A running handler. Dropping it ends the reports about it.
-struct RunningHandler<'a> {
-    handlers: &'a RunningHandlers,
-    consumer: &'static str,
-    /// The health key, if the handler is slow.
-    part: Option<String>,
 }
 
 impl RunningHandlers {
@@ -47,12 +40,10 @@ impl RunningHandlers {
         message_id: MessageId,
         handler: impl Future<Output = T>,
     ) -> T {
-        let mut running = RunningHandler {
-            handlers: self,
-            consumer,
-            part: None,
-        };
         self.update(consumer, |count| count.saturating_add(1));
+        let _running = DropGuard::new(consumer, |consumer| {
+            self.update(consumer, |count| count.saturating_sub(1));
+        });
         let mut handler = pin!(handler);
         let limit = match own_timeout < USUAL_DURATION {
             true => USUAL_DURATION,
@@ -61,14 +52,13 @@ impl RunningHandlers {
         if let Ok(result) = timeout(limit, handler.as_mut()).await {
             return result;
         }
-        let part = running
-            .part
-            .insert(format!("slow handler of {consumer}#{message_id}"));
+        let part = format!("slow handler of {consumer}#{message_id}");
         // Without the message's id, the health counts handlers with the same reason.
         let reason = format!(
             "the handler {function} of consumer {consumer} has been running for more than {limit:?}"
         );
-        self.health.degrade(part, reason);
+        self.health.degrade(&part, reason);
+        let _slow = DropGuard::new(part, |part| self.health.recover(&part));
         handler.await
     }
 
@@ -80,16 +70,6 @@ impl RunningHandlers {
         let labels = [("consumer", consumer)];
         self.metrics
             .set(&RUNNING_HANDLERS, &labels, f64::from(*count));
-    }
-}
-
-impl Drop for RunningHandler<'_> {
-    fn drop(&mut self) {
-        self.handlers
-            .update(self.consumer, |count| count.saturating_sub(1));
-        if let Some(part) = &self.part {
-            self.handlers.health.recover(part);
-        }
     }
 }
 

@@ -4,6 +4,7 @@
 //! consumer whose provider hangs would soon hold all permits. So each consumer also has *slots*, which are fewer than the permits.
 
 use std::collections::BTreeMap;
+use std::mem::DropGuard;
 use std::pin::pin;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -151,19 +152,11 @@ impl AllSlots {
         }
         own.slow_handler_began();
         connections.set_extra_permits(|| self.extra_permits());
-        let _slow = SlowHandler(self, own, connections);
+        let _slow = DropGuard::new(own, |own| {
+            own.slow_handler_ended();
+            connections.set_extra_permits(|| self.extra_permits());
+        });
         handler.await
-    }
-}
-
-/// Counts a handler as slow until it is dropped.
-struct SlowHandler<'a>(&'a AllSlots, &'a Slots, &'a Connections);
-
-impl Drop for SlowHandler<'_> {
-    fn drop(&mut self) {
-        let Self(all, own, connections) = self;
-        own.slow_handler_ended();
-        connections.set_extra_permits(|| all.extra_permits());
     }
 }
 

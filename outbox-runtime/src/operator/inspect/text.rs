@@ -82,7 +82,7 @@ pub fn nearest<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) -> Vec<
             false => (&letters, &wanted),
         };
         let is_part = short.len() >= 3 && long.windows(short.len()).any(|part| part == &short[..]);
-        let distance = edit_distance(short, long);
+        let distance = strsim::generic_levenshtein(short, long);
         (!long.is_empty() && (is_part || distance <= long.len().div_ceil(3)))
             .then_some((distance, other))
     };
@@ -98,17 +98,4 @@ pub fn nearest<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) -> Vec<
 fn letters(name: &str) -> Vec<char> {
     let letters = name.chars().filter(|c| c.is_alphanumeric());
     letters.flat_map(char::to_lowercase).take(100).collect()
-}
-
-/// The Levenshtein distance.
-fn edit_distance(one: &[char], other: &[char]) -> usize {
-    let mut row: Vec<usize> = (1..=other.len()).collect();
-    for (done, a) in one.iter().enumerate() {
-        let (mut diagonal, mut left) = (done, done + 1);
-        for (above, b) in row.iter_mut().zip(other) {
-            left = (diagonal + usize::from(a != b)).min(left.min(*above) + 1);
-            diagonal = std::mem::replace(above, left);
-        }
-    }
-    row.pop().unwrap_or(one.len())
 }

@@ -83,7 +83,6 @@ impl Syntax for MySql {
     }
 
     fn text_literal(text: &str) -> String {
-        let digits = text.bytes().map(|byte| format!("{byte:02x}"));
-        format!("_utf8mb4 X'{}'", String::from_iter(digits))
+        format!("_utf8mb4 X'{}'", hex::encode(text))
     }
 }

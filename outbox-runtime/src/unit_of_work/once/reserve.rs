@@ -1,19 +1,15 @@
 use std::time::Duration;
 
-use backon::{BackoffBuilder, ExponentialBuilder};
 use tokio::time::{Instant, sleep_until, timeout_at};
 
+use crate::backoff::Backoff;
 use crate::service::WriteTransaction;
 use crate::store::{self, Backend, Cause, Error, OnceError, REQUESTS_MIGRATION, RequestRow};
 use crate::unit_of_work::Outbox;
 
 const RESERVING: &str = "claiming the key of a request";
 /// The delays between the attempts of a duplicate. Jitter can double them.
-const BACKOFF: ExponentialBuilder = ExponentialBuilder::new()
-    .with_min_delay(Duration::from_millis(2))
-    .with_max_delay(Duration::from_millis(200))
-    .with_jitter()
-    .without_max_times();
+const BACKOFF: Backoff = Backoff::new(Duration::from_millis(2), Duration::from_millis(200));
 /// The time after the deadline for the last attempt.
 const GRACE: Duration = Duration::from_secs(1);
 
@@ -32,7 +28,7 @@ impl<DB: Backend> Outbox<DB> {
         max_wait: Duration,
     ) -> Result<RequestKey, Error> {
         let deadline = Instant::now() + max_wait;
-        for delay in BACKOFF.build() {
+        for attempt in 1..=u32::MAX {
             match self.try_reserve(request, deadline).await {
                 Ok(Some(result)) => return Ok(result),
                 Ok(None) => {}
@@ -53,7 +49,7 @@ impl<DB: Backend> Outbox<DB> {
             if now >= deadline {
                 break;
             }
-            sleep_until(deadline.min(now + delay)).await;
+            sleep_until(deadline.min(now + BACKOFF.long_delay(attempt))).await;
         }
         let operation = request.operation;
         Err(Error::Once(OnceError::InProgress {

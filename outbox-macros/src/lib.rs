@@ -405,7 +405,7 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 ///     fn placed(event: &OrderPlaced, saga: &mut SagaContext<Self>) -> Self {
 ///         let order_id = saga.id();
 ///         saga.raise_with_undo(StockWanted { order_id }, StockReturnWanted { order_id });
-///         saga.schedule(Self::NOT_PAID, Duration::from_secs(30 * 60));
+///         saga.schedule(Self::NOT_PAID, Duration::from_mins(30));
 ///         Self { cents: event.cents }
 ///     }
 ///

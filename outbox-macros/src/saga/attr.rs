@@ -86,8 +86,8 @@ const TIMEOUT: Syntax = Syntax {
     remedies: &[],
 };
 
-const DEFAULT_OVERDUE_AFTER: Duration = Duration::from_secs(7 * 24 * 60 * 60);
-const DEFAULT_WAIT_FOR_START: Duration = Duration::from_secs(24 * 60 * 60);
+const DEFAULT_OVERDUE_AFTER: Duration = Duration::from_hours(7 * 24);
+const DEFAULT_WAIT_FOR_START: Duration = Duration::from_hours(24);
 
 /// The arguments on the struct.
 pub(super) struct StateAttribute {

@@ -15,7 +15,7 @@ use crate::error::options_error::{self, clamp};
 const PARTITIONS: NonZeroU16 = NonZeroU16::MIN.saturating_add(15);
 const CONFIRM_WITHIN: Duration = Duration::from_secs(4);
 const SHORTEST_CONFIRM: Duration = Duration::from_millis(10);
-const LONGEST_CONFIRM: Duration = Duration::from_secs(24 * 60 * 60);
+const LONGEST_CONFIRM: Duration = Duration::from_hours(24);
 const PREFETCH: usize = 256;
 const MAX_PREFETCH: usize = 10_000;
 

@@ -15,7 +15,7 @@ use crate::store::{Error, HealthReport, RelayReport, Renewal, Role, Signal, Used
 
 /// The valid durations of a lease.
 pub(crate) const LEASE_DURATIONS: RangeInclusive<Duration> =
-    Duration::from_millis(300)..=Duration::from_secs(24 * 60 * 60);
+    Duration::from_millis(300)..=Duration::from_hours(24);
 
 /// The host name and the id of this process, for operators.
 static PROCESS: LazyLock<String> = LazyLock::new(|| {

@@ -6,7 +6,7 @@ use std::time::Duration;
 type BoxError = Box<dyn StdError + Send + Sync>;
 
 /// The limit of a delay, which the provider chooses.
-const MAX_DELAY: Duration = Duration::from_secs(24 * 60 * 60);
+const MAX_DELAY: Duration = Duration::from_hours(24);
 
 /// An external call has no answer.
 ///

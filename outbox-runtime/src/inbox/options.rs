@@ -37,7 +37,7 @@ const OTHER_CONNECTIONS: u32 = 5;
 
 const MIN_TIME: Duration = Duration::from_millis(1);
 const MIN_ROUNDS: u32 = 2;
-const TIMEOUT_DELAYS: RangeInclusive<Duration> = Duration::ZERO..=Duration::from_secs(24 * 60 * 60);
+const TIMEOUT_DELAYS: RangeInclusive<Duration> = Duration::ZERO..=Duration::from_hours(24);
 const MIN_PREFETCH_BYTES: usize = 1 << 10;
 
 /// The options of a [`Consumer`](super::Consumer). The defaults suit most services.
@@ -87,7 +87,7 @@ impl ConsumerOptions {
             retry: RetryPolicy::new(),
             retry_of: BTreeMap::new(),
             poll_interval: Duration::from_secs(5),
-            max_timeout_delay: Duration::from_secs(5 * 60),
+            max_timeout_delay: Duration::from_mins(5),
             has_test_broker: false,
             lease: Duration::from_secs(15),
             timers: Timers::default(),

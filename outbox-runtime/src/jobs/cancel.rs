@@ -21,7 +21,7 @@ use crate::unit_of_work::UnitOfWork;
 
 const CANCELLING: &str = "cancelling a job";
 /// How long retention keeps the key after the job was due. Nothing shows whether its event still waits at a broker.
-const KEEP_FOR: Duration = Duration::from_secs(366 * 24 * 3_600);
+const KEEP_FOR: Duration = Duration::from_hours(366 * 24);
 
 /// The result of [`UnitOfWork::cancel_job`]. serde uses its name in snake case, such as `too_late`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]

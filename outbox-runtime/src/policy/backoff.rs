@@ -4,7 +4,7 @@ use std::hash::{BuildHasher, RandomState};
 use std::time::Duration;
 
 /// Limits every delay, so that it can be added to an `Instant`.
-const LONGEST_DELAY: Duration = Duration::from_secs(365 * 24 * 3600);
+const LONGEST_DELAY: Duration = Duration::from_hours(365 * 24);
 
 /// Exponential backoff with full jitter.
 ///

@@ -5,7 +5,7 @@ use std::time::Duration;
 use crate::policy::backoff::Backoff;
 
 /// The default of [`RetryPolicy::max_age`].
-const MAX_AGE: Duration = Duration::from_secs(24 * 60 * 60);
+const MAX_AGE: Duration = Duration::from_hours(24);
 
 /// What happens to the later messages of an aggregate when one of its messages is dead.
 ///

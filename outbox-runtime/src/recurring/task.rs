@@ -22,7 +22,7 @@ const LOCKED: Duration = Duration::from_secs(1);
 /// The interval at which marked rows are evaluated again, and removed declarations are deleted.
 const MAINTENANCE: Duration = Duration::from_secs(3_600);
 /// How long the row of a removed declaration is kept.
-const KEPT: Duration = Duration::from_secs(30 * 24 * 3_600);
+const KEPT: Duration = Duration::from_hours(30 * 24);
 /// How long two definitions of a schedule can run side by side before the health reports them.
 const DEPLOYMENT: Duration = Duration::from_secs(3_600);
 /// The number of rows in one transaction.

@@ -77,7 +77,7 @@ impl Default for RelayOptions {
             backoff: Backoff::new(Duration::from_millis(100), Duration::from_secs(10)),
             backlog_ceiling: Ceiling {
                 rows: 100_000,
-                age: Duration::from_secs(5 * 60),
+                age: Duration::from_mins(5),
             },
             backlog_interval: Duration::from_secs(10),
             retry: RetryPolicy::default(),
@@ -94,7 +94,7 @@ const MIN_BACKLOG_INTERVAL: Duration = Duration::from_millis(100);
 /// The minimum of durations that must not be zero.
 const SHORTEST: Duration = Duration::from_nanos(1);
 /// Limits durations, so that they can be added to an `Instant`.
-const LONGEST: Duration = Duration::from_secs(365 * 24 * 3600);
+const LONGEST: Duration = Duration::from_hours(365 * 24);
 
 impl RelayOptions {
     /// The default options.

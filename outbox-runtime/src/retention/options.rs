@@ -10,7 +10,7 @@ pub(super) const CHUNK: RangeInclusive<u32> = 1..=10_000;
 /// A day in seconds.
 const DAY: u64 = 24 * 3_600;
 /// Limits ages, so that databases can subtract them from the current time.
-const MAX_AGE: Duration = Duration::from_secs(1_000 * 366 * 24 * 3_600);
+const MAX_AGE: Duration = Duration::from_hours(1_000 * 366 * 24);
 
 /// Which rows of a table to keep.
 ///
@@ -18,7 +18,7 @@ const MAX_AGE: Duration = Duration::from_secs(1_000 * 366 * 24 * 3_600);
 /// use std::time::Duration;
 /// use outbox_runtime::retention::Keep;
 ///
-/// let week = Keep::for_age(Duration::from_secs(7 * 24 * 3600)).at_least(10_000);
+/// let week = Keep::for_age(Duration::from_hours(7 * 24)).at_least(10_000);
 /// # let _ = week;
 /// ```
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -60,7 +60,7 @@ impl Keep {
 /// use std::time::Duration;
 /// use outbox_runtime::retention::{Keep, Retention};
 ///
-/// let day = Duration::from_secs(24 * 3600);
+/// let day = Duration::from_hours(24);
 /// let retention = Retention::for_age(30 * day)
 ///     .outbox(Keep::for_age(7 * day))
 ///     .journal(Keep::for_age(7 * day))
@@ -146,7 +146,7 @@ impl Retention {
     /// ```
     /// # use std::time::Duration;
     /// # use outbox_runtime::retention::{Keep, Retention};
-    /// let day = Duration::from_secs(24 * 3600);
+    /// let day = Duration::from_hours(24);
     /// let retention = Retention::for_age(7 * day).inbox_of(["ledger", "tax"], Keep::for_age(7 * 366 * day));
     /// assert!(retention.check().is_ok());
     /// ```

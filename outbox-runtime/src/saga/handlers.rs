@@ -28,7 +28,7 @@ use crate::telemetry::spans::{self, log_parent};
 use crate::unit_of_work::{CommitProgress, Outbox, WrittenChanges};
 
 /// The time after which an early message is retried without the start. With the default policy, it is then dead.
-const MAX_EARLY: Duration = Duration::from_secs(24 * 60 * 60);
+const MAX_EARLY: Duration = Duration::from_hours(24);
 
 type Handling<'a> = BoxFuture<'a, Result<(), HandlerError>>;
 

@@ -14,7 +14,7 @@ use crate::store::{ConsumerList, Error, PIVOT, SagaFilter, SagaStatus};
 /// Maximum number of running sagas to check.
 const MAX_CHECKED: i64 = 100_000;
 /// How much later than its stored time an instance can have had a handler.
-const SEEN_INTERVAL: Duration = Duration::from_secs(60 * 60);
+const SEEN_INTERVAL: Duration = Duration::from_hours(1);
 const CHECKING: &str = "checking the running sagas";
 
 /// Warns about running sagas that can't continue, and about compensations that can overtake their requests.

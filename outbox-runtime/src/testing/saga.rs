@@ -34,7 +34,7 @@ const MAX_TIMEOUTS: usize = 100_000;
 /// # #[domain_event(version = 1)] struct Invited { user: i64 }
 /// # #[domain_event(version = 1)] struct Accepted { user: i64 }
 /// # #[domain_event(version = 1)] struct Expired { user: i64 }
-/// const DAY: Duration = Duration::from_secs(24 * 60 * 60);
+/// const DAY: Duration = Duration::from_hours(24);
 ///
 /// #[saga(id = i64, events(Expired))]
 /// struct Invitation {}

@@ -38,7 +38,7 @@ impl<DB: Backend> TestApp<DB> {
     ///     let outbox = Outbox::new("shop", sqlite_pool().await?);
     ///     let noon = Date::from_calendar_date(2028, Month::February, 28)?.with_hms(12, 0, 0)?;
     ///     let app = TestApp::start_at(App::new(outbox), noon.assume_utc()).await?;
-    ///     app.advance(Duration::from_secs(24 * 3600)).await?;
+    ///     app.advance(Duration::from_hours(24)).await?;
     ///     assert_eq!(app.outbox().now().day(), 29);
     ///     Ok(())
     /// }

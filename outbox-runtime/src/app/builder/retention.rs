@@ -10,7 +10,7 @@ use crate::saga::messages::TIMEOUT_EVENT;
 use crate::service::store_read;
 use crate::store::Error;
 
-const DEFAULT_AGE: Duration = Duration::from_secs(30 * 24 * 3_600);
+const DEFAULT_AGE: Duration = Duration::from_hours(30 * 24);
 /// Each pass executes some statements, even if there is nothing to remove.
 pub(super) const DEFAULT_INTERVAL: Duration = Duration::from_secs(3_600);
 

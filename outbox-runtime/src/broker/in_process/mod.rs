@@ -25,7 +25,7 @@ use crate::lock::lock;
 const DEFAULT_CAPACITY: usize = 256;
 /// Less than the relay's publish timeout, so that a slow group does not fail the whole call.
 const DEFAULT_CONFIRM_WITHIN: Duration = Duration::from_secs(5);
-const LONGEST_CONFIRM: Duration = Duration::from_secs(24 * 60 * 60);
+const LONGEST_CONFIRM: Duration = Duration::from_hours(24);
 
 /// A broker for services in one process.
 ///

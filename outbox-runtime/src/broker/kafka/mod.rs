@@ -188,7 +188,7 @@ impl KafkaBroker {
     /// # async fn request_token() -> std::io::Result<String> { Ok(String::new()) }
     /// let broker = KafkaBroker::new("kafkas://kafka.example.com:9098", BrokerOptions::new())?
     ///     .oauth_token(|| async {
-    ///         let expires_at = SystemTime::now() + Duration::from_secs(15 * 60);
+    ///         let expires_at = SystemTime::now() + Duration::from_mins(15);
     ///         Ok(KafkaToken::new(request_token().await?, expires_at))
     ///     })?;
     /// # Ok::<(), outbox_runtime::broker::ConfigError>(())

@@ -20,7 +20,7 @@ const CALLBACK_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long the content of a token file is used.
 const FILE_LIFETIME: Duration = Duration::from_secs(60);
 /// A token that is valid for longer is replaced after this time.
-const MAX_LIFETIME: Duration = Duration::from_secs(24 * 60 * 60);
+const MAX_LIFETIME: Duration = Duration::from_hours(24);
 
 /// An OAuth token for [`KafkaBroker::oauth_token`](super::KafkaBroker::oauth_token), which has an example.
 #[derive(Clone)]

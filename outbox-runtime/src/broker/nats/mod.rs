@@ -38,7 +38,7 @@ use super::{BoxError, BrokerOptions, ConfigError};
 
 const ACK_WAIT: Duration = Duration::from_secs(30);
 const SHORTEST_ACK_WAIT: Duration = Duration::from_secs(1);
-const LONGEST_ACK_WAIT: Duration = Duration::from_secs(24 * 60 * 60);
+const LONGEST_ACK_WAIT: Duration = Duration::from_hours(24);
 
 /// The adapter for [NATS JetStream](https://docs.nats.io/nats-concepts/jetstream), server 2.9 or
 /// later.

@@ -56,7 +56,7 @@ const MAX_MESSAGE_BYTES: usize = 16 << 20;
 /// use std::time::Duration;
 /// use outbox_runtime::broker::{BrokerOptions, RedisBroker};
 ///
-/// let week = Duration::from_secs(7 * 24 * 60 * 60);
+/// let week = Duration::from_hours(7 * 24);
 /// let broker = RedisBroker::new("redis://127.0.0.1:6379", BrokerOptions::new())?.keep(week);
 /// # Ok::<(), outbox_runtime::broker::ConfigError>(())
 /// ```

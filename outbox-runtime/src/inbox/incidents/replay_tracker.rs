@@ -21,7 +21,7 @@ use crate::lock::lock;
 use crate::store::marks::{IncidentMarks, stream_key, stream_name};
 
 /// A stream that is rewound within this time after the last replayed message joins that replay.
-const SAME_REPLAY: Duration = Duration::from_secs(10 * 60);
+const SAME_REPLAY: Duration = Duration::from_mins(10);
 
 /// The replay of a message, and its publish time in Unix milliseconds.
 pub(crate) fn replay_of(metadata: &Metadata) -> Option<(Replay<'_>, i64)> {

@@ -7,7 +7,7 @@ use crate::domain::MessageId;
 use crate::store::{CauseId, Criteria, ParkedState, RELAY};
 
 /// Limits ages, so that databases can subtract them from the current time.
-const MAX_AGE: Duration = Duration::from_secs(1_000 * 366 * 24 * 3_600);
+const MAX_AGE: Duration = Duration::from_hours(1_000 * 366 * 24);
 
 /// Selects parked messages. Default: all dead ones.
 ///

@@ -5,7 +5,7 @@ use std::time::Duration;
 use time::{OffsetDateTime, PrimitiveDateTime, UtcOffset};
 
 /// Limits a delay, so that databases can add it to the current time.
-pub(in crate::store) const MAX_DELAY: Duration = Duration::from_secs(10 * 365 * 24 * 60 * 60);
+pub(in crate::store) const MAX_DELAY: Duration = Duration::from_hours(10 * 365 * 24);
 
 /// Converts a duration from the database.
 pub(crate) fn from_millis(millis: i64) -> Duration {

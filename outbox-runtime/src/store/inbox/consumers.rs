@@ -10,11 +10,11 @@ use crate::store::marks::ConsumerMark;
 use crate::store::{ConsumerNames, PauseRow, Session, SqlResult, Store, Value};
 
 /// Interval at which instances record that their handlers exist.
-pub(crate) const SEEN_INTERVAL: Duration = Duration::from_secs(60 * 60);
+pub(crate) const SEEN_INTERVAL: Duration = Duration::from_hours(1);
 /// The time after which a handler that no instance has gets no more messages.
-pub(crate) const MAX_UNSEEN: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+pub(crate) const MAX_UNSEEN: Duration = Duration::from_hours(7 * 24);
 /// An instance ends the handlers of others only after this time, so that after a long downtime all programs can start.
-pub(crate) const MIN_UPTIME: Duration = Duration::from_secs(60 * 60);
+pub(crate) const MIN_UPTIME: Duration = Duration::from_hours(1);
 /// Releases up to 0.1.13 read the clock for each handler of a statement.
 const SAME_START: Duration = Duration::from_millis(10);
 

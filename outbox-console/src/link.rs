@@ -3,7 +3,7 @@
 use std::fmt::Display;
 use std::str::FromStr;
 
-use maud::Render;
+use maud::{Output, ToHtml};
 use outbox_runtime::operations::MessageRef;
 
 use crate::failure::{Failure, Result};
@@ -186,13 +186,13 @@ impl Link {
     }
 }
 
-impl Render for Link {
-    fn render_to(&self, html: &mut String) {
-        self.page.path().render_to(html);
+impl ToHtml for Link {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(self.page.path());
         if !self.params.0.is_empty() {
             let mut query = form_urlencoded::Serializer::new(String::new());
-            html.push('?');
-            query.extend_pairs(&self.params.0).finish().render_to(html);
+            output.push("?");
+            output.push(query.extend_pairs(&self.params.0).finish());
         }
     }
 }

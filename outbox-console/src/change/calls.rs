@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::external_calls::{ExternalCallsError, Settlement, SettlementReport};
 use outbox_runtime::operations::Mode;
@@ -68,7 +68,7 @@ impl SettleCall {
         Ok(outbox.settle_call(self.id, &settlement, mode).await?)
     }
 
-    fn describe(&self, report: &SettlementReport) -> Markup {
+    fn describe(&self, report: &SettlementReport) -> Html {
         let effect = match self.result {
             CallResult::Happened(_) => " gets your answer",
             CallResult::DidNotHappen(_) => " is sent again with a new key",
@@ -106,7 +106,7 @@ impl Change for SettleCall {
                 return Ok(Plan::new(self.describe(&report), Some(here)));
             }
         };
-        let ask = |before: Markup| {
+        let ask = |before: Html| {
             html! {
                 (before)
                 form.confirm method="post" action=(here) {
@@ -134,7 +134,7 @@ impl Change for SettleCall {
         })
     }
 
-    async fn apply(&self, outbox: &Outbox, note: Note, _: &Progress) -> Result<Markup> {
+    async fn apply(&self, outbox: &Outbox, note: Note, _: &Progress) -> Result<Html> {
         Ok(self.describe(&self.run(outbox, Mode::Apply(note)).await?))
     }
 }

@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::operations::{Mode, Pause, PauseReport};
 
@@ -29,7 +29,7 @@ impl PauseConsumer {
         })
     }
 
-    fn describe(&self, report: &PauseReport) -> Markup {
+    fn describe(&self, report: &PauseReport) -> Html {
         let is_confirmed = report.paused.as_ref().is_some_and(Pause::is_confirmed);
         let effect = match (self.pauses, report.changed) {
             (true, _) if !report.dry_run && !is_confirmed => "has not stopped in all instances.",
@@ -72,7 +72,7 @@ impl Change for PauseConsumer {
         ))
     }
 
-    async fn apply(&self, outbox: &Outbox, note: Note, _: &Progress) -> Result<Markup> {
+    async fn apply(&self, outbox: &Outbox, note: Note, _: &Progress) -> Result<Html> {
         Ok(self.describe(&self.run(outbox, Mode::Apply(note)).await?))
     }
 }

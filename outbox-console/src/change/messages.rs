@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::dead_letters::{
     MAX_COUNT, Note, OperatorAction, Outcome, ParkedId, Selection, Totals,
 };
@@ -127,7 +127,7 @@ impl Change for ChangeMessages {
         Ok(Plan::new(description, has_effect.then_some(confirm)))
     }
 
-    async fn apply(&self, outbox: &Outbox, note: Note, progress: &Progress) -> Result<Markup> {
+    async fn apply(&self, outbox: &Outbox, note: Note, progress: &Progress) -> Result<Html> {
         if !self.is_planned {
             return Err(Failure::invalid(
                 "nothing was changed; open the dry run first",
@@ -164,7 +164,7 @@ impl ChangeMessages {
         }
     }
 
-    fn row(&self, outcome: &Outcome) -> [Markup; 6] {
+    fn row(&self, outcome: &Outcome) -> [Html; 6] {
         let message = outcome.message.as_ref();
         [
             html! { (or_dash(message.map(|it| short(&it.event_type)))) small { "message " (outcome.id) } },

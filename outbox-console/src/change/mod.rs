@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use axum::http::StatusCode;
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::dead_letters::{Note, OperatorAction};
 use outbox_runtime::saga::SagaAction;
 use tokio::sync::Semaphore;
@@ -49,20 +49,20 @@ trait Change: Send + Sync + 'static {
         outbox: &Outbox,
         note: Note,
         progress: &Progress,
-    ) -> impl Future<Output = Result<Markup>> + Send;
+    ) -> impl Future<Output = Result<Html>> + Send;
 }
 
 /// The result of a dry run.
 struct Plan {
-    description: Markup,
+    description: Html,
     /// Where the confirmation is sent; `None` if there is nothing to confirm.
     confirm: Option<Link>,
     /// Further fields of the confirmation.
-    fields: Markup,
+    fields: Html,
 }
 
 impl Plan {
-    fn new(description: Markup, confirm: Option<Link>) -> Self {
+    fn new(description: Html, confirm: Option<Link>) -> Self {
         Self {
             description,
             confirm,

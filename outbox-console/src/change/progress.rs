@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use axum::body::Body;
 use axum::http::StatusCode;
-use axum::response::{Html, IntoResponse, Response};
+use axum::response::{IntoResponse, Response};
 use futures_util::{StreamExt, stream};
-use maud::{Markup, html};
+use maud::{Html, html};
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
 use tokio::time::timeout;
@@ -39,7 +39,7 @@ impl Progress {
         while timeout(MAX_STALL, changes.changed()).await.is_ok() {}
     }
 
-    fn render(&self) -> Markup {
+    fn render(&self) -> Html {
         let (finished, total) = *self.0.borrow();
         html! {
             section.card.progress role="status" {
@@ -60,7 +60,7 @@ pub(super) async fn respond<F>(
     apply: impl FnOnce(Progress) -> F,
 ) -> Response
 where
-    F: Future<Output = Result<Markup>> + Send + 'static,
+    F: Future<Output = Result<Html>> + Send + 'static,
 {
     let progress = Progress(Arc::default());
     let (change, watched) = (apply(progress.clone()), progress.clone());
@@ -83,16 +83,16 @@ where
     let updates = stream::unfold(Some((task, progress, back)), |state| async {
         let (mut task, progress, back) = state?;
         Some(match wait(&mut task).await {
-            Some(result) => (finish(&outcome(&result, &back)) + END, None),
-            None => (finish(&progress.render()), Some((task, progress, back))),
+            Some(result) => (finish(outcome(&result, &back)) + END, None),
+            None => (finish(progress.render()), Some((task, progress, back))),
         })
     });
     let parts = stream::iter([beginning]).chain(updates);
-    Html(Body::from_stream(parts.map(Ok::<_, Infallible>))).into_response()
+    axum::response::Html(Body::from_stream(parts.map(Ok::<_, Infallible>))).into_response()
 }
 
 /// Returns `None` if the change still runs after the interval.
-async fn wait(task: &mut JoinHandle<Result<Markup>>) -> Option<Result<Markup>> {
+async fn wait(task: &mut JoinHandle<Result<Html>>) -> Option<Result<Html>> {
     let result = timeout(INTERVAL, task).await.ok()?;
     Some(result.unwrap_or_else(|_| Err(stopped())))
 }
@@ -102,7 +102,7 @@ fn stopped() -> Failure {
     Failure::new(StatusCode::GATEWAY_TIMEOUT, text)
 }
 
-fn outcome(result: &Result<Markup>, back: &Link) -> Markup {
+fn outcome(result: &Result<Html>, back: &Link) -> Html {
     html! {
         div {
             @match result {

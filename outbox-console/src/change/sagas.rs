@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::operations::Mode;
 use outbox_runtime::saga::SagaAction;
@@ -27,7 +27,7 @@ impl ChangeSaga {
         })
     }
 
-    async fn run(&self, outbox: &Outbox, mode: Mode) -> Result<Markup> {
+    async fn run(&self, outbox: &Outbox, mode: Mode) -> Result<Html> {
         let report = outbox.change_saga(&self.saga, &self.id, &self.action, mode);
         let report = report.await?;
         Ok(html! {
@@ -73,7 +73,7 @@ impl Change for ChangeSaga {
         Ok(Plan::new(self.run(outbox, Mode::DryRun).await?, Some(here)))
     }
 
-    async fn apply(&self, outbox: &Outbox, note: Note, _: &Progress) -> Result<Markup> {
+    async fn apply(&self, outbox: &Outbox, note: Note, _: &Progress) -> Result<Html> {
         self.run(outbox, Mode::Apply(note)).await
     }
 }

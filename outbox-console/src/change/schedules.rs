@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::operations::Mode;
 use outbox_runtime::schedules::Schedule;
@@ -13,7 +13,7 @@ use crate::service::Outbox;
 /// Raises a tick of the schedule with this name.
 pub(super) struct RaiseTick(pub(super) String);
 
-fn describe(schedule: &Schedule) -> Markup {
+fn describe(schedule: &Schedule) -> Html {
     html! {
         p {
             strong { (schedule.name) } " raises one more " (schedule.event_type) ". Its next planned tick stays at "
@@ -40,7 +40,7 @@ impl Change for RaiseTick {
         Ok(Plan::new(describe(&schedule), Some(here)))
     }
 
-    async fn apply(&self, outbox: &Outbox, note: Note, _: &Progress) -> Result<Markup> {
+    async fn apply(&self, outbox: &Outbox, note: Note, _: &Progress) -> Result<Html> {
         Ok(describe(
             &outbox.raise_schedule(&self.0, Mode::Apply(note)).await?,
         ))
@@ -71,7 +71,7 @@ impl Change for EndSchedule {
         Ok(Plan::new(description, Some(here)))
     }
 
-    async fn apply(&self, outbox: &Outbox, note: Note, _: &Progress) -> Result<Markup> {
+    async fn apply(&self, outbox: &Outbox, note: Note, _: &Progress) -> Result<Html> {
         let schedule = outbox.end_schedule(&self.0, Mode::Apply(note)).await?;
         Ok(html! { p { strong { (schedule.name) } " has ended." } })
     }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::inspect::{ActivityPoint, text};
 use time::OffsetDateTime;
 
@@ -19,7 +19,7 @@ pub(crate) fn delay_chart(
     title: &str,
     activity: &[ActivityPoint],
     delay: impl Fn(&ActivityPoint) -> Option<Duration>,
-) -> Markup {
+) -> Html {
     let format = |seconds| text::duration(Duration::try_from_secs_f64(seconds).unwrap_or_default());
     chart(
         title,
@@ -35,7 +35,7 @@ pub(crate) fn chart(
     activity: &[ActivityPoint],
     value: impl Fn(&ActivityPoint) -> f64,
     format: impl Fn(f64) -> String,
-) -> Markup {
+) -> Html {
     let points = Vec::from_iter(activity.iter().map(|point| (point.at, value(point))));
     let highest = points.iter().map(|(_, value)| *value).fold(0.0, f64::max);
     let width = points.len().saturating_sub(1).max(1);

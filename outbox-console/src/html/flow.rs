@@ -3,7 +3,7 @@
 //! The picture is a table, so it needs no positions in style attributes, which the content security policy forbids.
 //! On a phone, it becomes a list.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::dead_letters::NextStep;
 use outbox_runtime::inspect::{
     DeliveryState, EventDelivery, ProblemKind, PublishState, Trace, TraceProblem, TraceStep, text,
@@ -15,7 +15,7 @@ use super::values::{consumer, event_link, message_link, short};
 /// The column of events that are in none of the outboxes.
 const ELSEWHERE: &str = "(not in an outbox)";
 
-pub(crate) fn flow(trace: &Trace, problems: &[TraceProblem]) -> Markup {
+pub(crate) fn flow(trace: &Trace, problems: &[TraceProblem]) -> Html {
     let mut columns = Vec::new();
     for step in &trace.steps {
         let consumers = step.deliveries.iter().map(|it| it.service.as_str());
@@ -50,7 +50,7 @@ fn is_stuck(problem: Option<&TraceProblem>) -> bool {
     problem.is_some_and(|problem| !is_tried_next(problem))
 }
 
-fn marker(problem: Option<&TraceProblem>) -> Markup {
+fn marker(problem: Option<&TraceProblem>) -> Html {
     html! {
         @if is_stuck(problem) { (badge(Tone::Bad, "Stuck here")) } @else if problem.is_some() { (badge(Tone::Warn, "Waits here")) }
     }
@@ -73,7 +73,7 @@ impl Picture<'_> {
     }
 
     /// The event and its first consumer in another service share a row. Each other consumer has its own.
-    fn step(&self, index: usize, step: &TraceStep) -> Markup {
+    fn step(&self, index: usize, step: &TraceStep) -> Html {
         let from = self.column(origin(step));
         let mut deliveries = Vec::from_iter(step.deliveries.iter().enumerate());
         // A consumer in the event's own column would hide the line to later ones.
@@ -96,10 +96,10 @@ impl Picture<'_> {
     fn row(
         &self,
         from: usize,
-        event: Option<Markup>,
-        delivery: Option<(usize, Markup)>,
+        event: Option<Html>,
+        delivery: Option<(usize, Html)>,
         continues: bool,
-    ) -> Markup {
+    ) -> Html {
         let to = delivery.as_ref().map_or(from, |(column, _)| *column);
         html! {
             tr.leftward[to < from] {
@@ -122,7 +122,7 @@ impl Picture<'_> {
         problems.find(|problem| problem.step == Some(step) && problem.delivery == delivery)
     }
 
-    fn event_node(&self, index: usize, step: &TraceStep) -> Markup {
+    fn event_node(&self, index: usize, step: &TraceStep) -> Html {
         let (problem, steps) = (self.problem(index, None), &self.trace.steps);
         let start = steps.iter().map(|step| step.at).min().unwrap_or(step.at);
         let offset = (step.at - start).try_into().unwrap_or_default();
@@ -146,13 +146,13 @@ impl Picture<'_> {
     }
 }
 
-pub(super) fn event_name(step: &TraceStep) -> Markup {
+pub(super) fn event_name(step: &TraceStep) -> Html {
     let name = short(&step.input.to_string());
     html! { @if step.state.is_some() { a href=(event_link(origin(step), step.position, step.id)) { (name) } } @else { (name) } }
 }
 
 /// What is unusual about the publication, to follow other facts.
-pub(super) fn publish_state(step: &TraceStep) -> Markup {
+pub(super) fn publish_state(step: &TraceStep) -> Html {
     html! {
         @match (step.state, step.due_at) {
             (Some(PublishState::Published) | None, _) => {},
@@ -163,7 +163,7 @@ pub(super) fn publish_state(step: &TraceStep) -> Markup {
     }
 }
 
-pub(super) fn at_relay(step: &TraceStep) -> Markup {
+pub(super) fn at_relay(step: &TraceStep) -> Html {
     html! {
         @if let Some(message) = &step.parked {
             small { a href=(message_link(origin(step), message.id)) { (message.state.as_str()) ", message " (message.id) } }
@@ -172,7 +172,7 @@ pub(super) fn at_relay(step: &TraceStep) -> Markup {
 }
 
 /// What became of an event at a consumer, and its external calls.
-pub(super) fn outcome(step: &TraceStep, delivery: &EventDelivery) -> Markup {
+pub(super) fn outcome(step: &TraceStep, delivery: &EventDelivery) -> Html {
     let state = with_code(&delivery.describe(step));
     html! {
         small {
@@ -191,7 +191,7 @@ fn delivery_node(
     step: &TraceStep,
     delivery: &EventDelivery,
     problem: Option<&TraceProblem>,
-) -> Markup {
+) -> Html {
     let is_done = matches!(
         delivery.state,
         DeliveryState::Handled | DeliveryState::Duplicate

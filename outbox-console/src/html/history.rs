@@ -1,13 +1,13 @@
 //! The events of one aggregate, as a table.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::inspect::{AggregateHistory, Trace, TraceStep};
 
 use super::flow::{at_relay, event_name, origin, outcome, publish_state};
 use super::parts::{card, table};
 use super::values::{or_dash, process, short, time};
 
-pub(crate) fn history(trace: &Trace, history: &AggregateHistory) -> Markup {
+pub(crate) fn history(trace: &Trace, history: &AggregateHistory) -> Html {
     let rows = history.events.iter().map(|event| row(trace, event));
     let content = html! {
         p.muted {
@@ -19,7 +19,7 @@ pub(crate) fn history(trace: &Trace, history: &AggregateHistory) -> Markup {
     card(&format!("History of {}", short(&history.title())), content)
 }
 
-fn row(trace: &Trace, event: &TraceStep) -> [Markup; 4] {
+fn row(trace: &Trace, event: &TraceStep) -> [Html; 4] {
     let id = event.correlation_id.as_deref();
     let consumers = html! {
         @for delivery in &event.deliveries { div { (short(&delivery.recipient())) (outcome(event, delivery)) } }

@@ -1,8 +1,8 @@
 //! The frame around each page.
 
 use axum::http::StatusCode;
-use axum::response::{Html, IntoResponse, Response};
-use maud::{DOCTYPE, Markup, html};
+use axum::response::{IntoResponse, Response};
+use maud::{DOCTYPE, Html, html};
 use outbox_runtime::inspect::text::visible;
 
 use super::parts;
@@ -31,16 +31,16 @@ const MENU: [(&str, Page, &[Page]); 9] = [
 /// The content of a page.
 pub(crate) struct View {
     pub(crate) title: String,
-    pub(crate) body: Markup,
+    pub(crate) body: Html,
     pub(crate) status: StatusCode,
     /// The seconds after which the browser loads the page again, and the link to the page.
     pub(crate) refresh: Option<(u32, Link)>,
     /// Links beside the title.
-    pub(crate) tools: Markup,
+    pub(crate) tools: Html,
 }
 
 impl View {
-    pub(crate) fn new(title: impl Into<String>, body: Markup) -> Self {
+    pub(crate) fn new(title: impl Into<String>, body: Html) -> Self {
         Self {
             title: title.into(),
             body,
@@ -59,12 +59,16 @@ impl View {
     }
 
     pub(crate) fn respond(self, access: &Access, page: Option<Page>) -> Response {
-        (self.status, Html(self.begin(access, page) + END)).into_response()
+        (
+            self.status,
+            axum::response::Html(self.begin(access, page) + END),
+        )
+            .into_response()
     }
 
     /// The page without its [`END`], so that more can follow.
     pub(crate) fn begin(&self, access: &Access, page: Option<Page>) -> String {
-        let mut text = finish(&html! {
+        let mut text = finish(html! {
             (DOCTYPE)
             html lang="en" {
                 head {
@@ -93,13 +97,13 @@ impl View {
 }
 
 /// Turns markup into the text of a response.
-pub(crate) fn finish(markup: &Markup) -> String {
-    visible(&markup.0).into_owned()
+pub(crate) fn finish(markup: Html) -> String {
+    visible(&markup.into_string()).into_owned()
 }
 
 /// A reload would erase what is being typed. So on a page that reloads, the search field is a link that stops the reloads
 /// and focuses the real field.
-fn header(access: &Access, page: Option<Page>, reloading: Option<&Link>) -> Markup {
+fn header(access: &Access, page: Option<Page>, reloading: Option<&Link>) -> Html {
     html! {
         header {
             div.bar {

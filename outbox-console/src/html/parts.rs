@@ -1,6 +1,6 @@
 //! Badges, tables, cards and forms.
 
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 use outbox_runtime::inspect::SearchLimit;
 
 use crate::failure::{Failure, Result};
@@ -19,9 +19,9 @@ pub(crate) enum Tone {
     Bad,
 }
 
-impl Render for Tone {
-    fn render_to(&self, html: &mut String) {
-        html.push_str(match self {
+impl ToHtml for Tone {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(match self {
             Self::Plain => "plain",
             Self::Good => "good",
             Self::Warn => "warn",
@@ -30,19 +30,19 @@ impl Render for Tone {
     }
 }
 
-pub(crate) fn badge(tone: Tone, text: &str) -> Markup {
+pub(crate) fn badge(tone: Tone, text: &str) -> Html {
     html! { span.badge.(tone) { (text) } }
 }
 
-pub(crate) fn notice(tone: Tone, content: impl Render) -> Markup {
+pub(crate) fn notice(tone: Tone, content: impl ToHtml) -> Html {
     html! { div.notice.(tone) { (content) } }
 }
 
-pub(crate) fn failure(failure: &Failure) -> Markup {
+pub(crate) fn failure(failure: &Failure) -> Html {
     html! { div.notice.bad role="alert" { (sentence(&failure.message)) } }
 }
 
-pub(crate) fn search_limit(request: &Request, limit: &SearchLimit) -> Markup {
+pub(crate) fn search_limit(request: &Request, limit: &SearchLimit) -> Html {
     let text = html! {
         strong { (request.shown_name(&limit.service)) } " · " (limit.problem)
         @if let Some(sql) = &limit.create_index { p.muted { "To search all, create an index: " code { (sql) } } }
@@ -51,7 +51,7 @@ pub(crate) fn search_limit(request: &Request, limit: &SearchLimit) -> Markup {
 }
 
 /// Shows what is between backticks as code.
-pub(crate) fn with_code(text: &str) -> Markup {
+pub(crate) fn with_code(text: &str) -> Html {
     html! {
         @for (index, part) in text.split('`').enumerate() {
             @if index % 2 == 1 { code { (part) } } @else { (part) }
@@ -60,12 +60,12 @@ pub(crate) fn with_code(text: &str) -> Markup {
 }
 
 /// A repair that only the command makes.
-pub(crate) fn command(when: &str, command: &str) -> Markup {
+pub(crate) fn command(when: &str, command: &str) -> Html {
     html! { p.muted { (when) ": " code { (command) } } }
 }
 
 /// Errors begin with a small letter.
-fn sentence(text: &str) -> Markup {
+fn sentence(text: &str) -> Html {
     let mut chars = text.chars();
     let first = chars.next().map(|first| first.to_ascii_uppercase());
     with_code(&String::from_iter(first.into_iter().chain(chars)))
@@ -74,9 +74,9 @@ fn sentence(text: &str) -> Markup {
 /// A table, or the text `empty`. On a phone, each row is a block in which the cells have labels.
 pub(crate) fn table<const N: usize>(
     columns: [&str; N],
-    rows: impl IntoIterator<Item = [Markup; N]>,
+    rows: impl IntoIterator<Item = [Html; N]>,
     empty: &str,
-) -> Markup {
+) -> Html {
     let rows = Vec::from_iter(rows);
     html! {
         @if rows.is_empty() {
@@ -94,11 +94,11 @@ pub(crate) fn table<const N: usize>(
     }
 }
 
-pub(crate) fn fields<'a>(fields: impl IntoIterator<Item = (&'a str, Markup)>) -> Markup {
+pub(crate) fn fields<'a>(fields: impl IntoIterator<Item = (&'a str, Html)>) -> Html {
     html! { dl.fields { @for (name, value) in fields { div { dt { (name) } dd { (value) } } } } }
 }
 
-pub(crate) fn card(title: &str, content: impl Render) -> Markup {
+pub(crate) fn card(title: &str, content: impl ToHtml) -> Html {
     html! { section.card { h2 { (title) } (content) } }
 }
 
@@ -106,8 +106,8 @@ pub(crate) fn card(title: &str, content: impl Render) -> Markup {
 pub(crate) fn cards<T>(
     request: &Request,
     results: &[(&str, Result<T>)],
-    render: impl Fn(&str, &T) -> Markup,
-) -> Markup {
+    render: impl Fn(&str, &T) -> Html,
+) -> Html {
     html! {
         @for (service, result) in results {
             (card(request.shown_name(service), result.as_ref().map_or_else(failure, |result| render(service, result))))
@@ -116,7 +116,7 @@ pub(crate) fn cards<T>(
 }
 
 /// The link to the dry run of a change, if the user may make it.
-pub(crate) fn action(request: &Request, label: &str, link: &Link) -> Markup {
+pub(crate) fn action(request: &Request, label: &str, link: &Link) -> Html {
     html! { @if request.may_operate() { a.button href=(link) { (label) "…" } } }
 }
 
@@ -130,7 +130,7 @@ pub(crate) fn tabs<'a>(
     name: &str,
     current: &str,
     values: impl IntoIterator<Item = &'a str>,
-) -> Markup {
+) -> Html {
     html! {
         nav.tabs aria-label=(name) {
             @for value in values {
@@ -143,13 +143,13 @@ pub(crate) fn tabs<'a>(
     }
 }
 
-pub(crate) fn service_tabs(request: &Request, current: &str) -> Markup {
+pub(crate) fn service_tabs(request: &Request, current: &str) -> Html {
     let names = request.services.iter().map(|service| service.name.as_str());
     html! { @if request.services.len() > 1 { (tabs(request, "service", current, names)) } }
 }
 
 /// A form with a field for each parameter of `inputs`. It keeps the parameters of `kept`.
-pub(crate) fn filter(request: &Request, inputs: &[(&str, &str)], kept: &[&str]) -> Markup {
+pub(crate) fn filter(request: &Request, inputs: &[(&str, &str)], kept: &[&str]) -> Html {
     html! {
         form.filter action=(request.page.link()) {
             @for name in kept {
@@ -163,12 +163,12 @@ pub(crate) fn filter(request: &Request, inputs: &[(&str, &str)], kept: &[&str]) 
     }
 }
 
-pub(crate) fn next_page(link: Option<Link>) -> Markup {
+pub(crate) fn next_page(link: Option<Link>) -> Html {
     html! { @if let Some(link) = link { p.more { a.button href=(link) rel="next" { "Next page" } } } }
 }
 
 /// A payload or a state, if the user may see it. It is folded, so that a shared screen does not show it.
-pub(crate) fn payload(request: &Request, label: &str, json: &str) -> Markup {
+pub(crate) fn payload(request: &Request, label: &str, json: &str) -> Html {
     let end = json.char_indices().nth(MAX_PAYLOAD_CHARS);
     let (shown, rest) = json.split_at(end.map_or(json.len(), |(at, _)| at));
     html! {
@@ -187,7 +187,7 @@ pub(crate) fn payload(request: &Request, label: &str, json: &str) -> Markup {
 }
 
 /// The link that turns the refresh of a page on or off.
-pub(crate) fn refresh_switch(request: &Request, is_on: bool) -> Markup {
+pub(crate) fn refresh_switch(request: &Request, is_on: bool) -> Html {
     let (value, label) = match is_on {
         true => ("off", "Stop refreshing"),
         false => ("on", "Keep refreshing"),

@@ -1,6 +1,6 @@
 //! Numbers, times and names.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::MessageId;
 use outbox_runtime::dead_letters::{MAX_COUNT, ParkedId, ParkedState};
 use outbox_runtime::inspect::{Status, text};
@@ -33,7 +33,7 @@ pub(crate) fn rate(per_second: f64) -> String {
     }
 }
 
-pub(crate) fn time(at: OffsetDateTime) -> Markup {
+pub(crate) fn time(at: OffsetDateTime) -> Html {
     let text = text::time(at);
     html! { time datetime=(text) { (text.replace('T', " ").replace('Z', " UTC")) } }
 }
@@ -43,16 +43,16 @@ pub(crate) fn short(text: &str) -> String {
 }
 
 /// A stored error in full. Older releases have stored some with secrets.
-pub(crate) fn error(text: &str) -> Markup {
+pub(crate) fn error(text: &str) -> Html {
     html! { span.error { (text::hide_passwords(text)) } }
 }
 
 /// An aggregate, whose id leads to its business processes.
-pub(crate) fn aggregate(kind: Option<&str>, id: Option<&str>) -> Option<Markup> {
+pub(crate) fn aggregate(kind: Option<&str>, id: Option<&str>) -> Option<Html> {
     Some(html! { (short(kind?)) " " (process(id?)) })
 }
 
-pub(crate) fn or_dash(value: Option<impl maud::Render>) -> Markup {
+pub(crate) fn or_dash(value: Option<impl maud::ToHtml>) -> Html {
     html! { @if let Some(value) = value { (value) } @else { span.muted { "–" } } }
 }
 
@@ -64,7 +64,7 @@ pub(crate) fn consumer(name: Option<&str>) -> &str {
     }
 }
 
-pub(crate) fn parked_state(state: ParkedState) -> Markup {
+pub(crate) fn parked_state(state: ParkedState) -> Html {
     let tone = match state {
         ParkedState::Dead => Tone::Bad,
         ParkedState::Retrying => Tone::Warn,
@@ -86,6 +86,6 @@ pub(crate) fn event_link(service: &str, position: Option<i64>, id: MessageId) ->
 }
 
 /// An id that leads to its business process.
-pub(crate) fn process(id: &str) -> Markup {
+pub(crate) fn process(id: &str) -> Html {
     html! { @if !id.is_empty() { a href=(Page::Process.link().with("id", id)) { (short(id)) } } }
 }

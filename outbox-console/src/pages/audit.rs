@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::dead_letters::AuditEntry;
 use time::{Duration, OffsetDateTime};
 
@@ -39,7 +39,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     })
 }
 
-fn row(run: &AuditEntry) -> [Markup; 5] {
+fn row(run: &AuditEntry) -> [Html; 5] {
     let join = |names: &mut dyn Iterator<Item = &String>| {
         short(&Vec::from_iter(names.map(String::as_str)).join(", "))
     };

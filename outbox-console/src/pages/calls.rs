@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::external_calls::UnsettledCall;
 use outbox_runtime::inspect::text;
 
@@ -32,7 +32,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     Ok(View::new("External calls", body))
 }
 
-fn row(request: &Request, service: &str, call: &UnsettledCall) -> [Markup; 4] {
+fn row(request: &Request, service: &str, call: &UnsettledCall) -> [Html; 4] {
     let settle = |name| parts::change(service, name).with("id", call.id);
     // If there is another request after this page, the runtime refuses the settlement.
     let did_not_happen = settle("did_not_happen").with("attempts", call.attempts);

@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::inspect::{
     ActivityPoint, ConsumerStatus, HandlerState, HandlerStatus, ReaderStatus, RunningMessage,
     Status, text,
@@ -49,7 +49,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
 }
 
 /// A sentence for each consumer whose jobs wait for a slot.
-pub(super) fn job_queues(status: &Status) -> Markup {
+pub(super) fn job_queues(status: &Status) -> Html {
     html! {
         @for consumer in &status.consumers {
             @if let Some(queue) = &consumer.job_queue {
@@ -63,7 +63,7 @@ pub(super) fn job_queues(status: &Status) -> Markup {
     }
 }
 
-fn forget_commands(service: &str, status: &Status) -> Markup {
+fn forget_commands(service: &str, status: &Status) -> Html {
     let missing = status
         .consumers
         .iter()
@@ -80,7 +80,7 @@ fn forget_commands(service: &str, status: &Status) -> Markup {
     }
 }
 
-fn charts(status: &Status, activity: &[ActivityPoint]) -> Markup {
+fn charts(status: &Status, activity: &[ActivityPoint]) -> Html {
     let current = status
         .consumers
         .iter()
@@ -97,7 +97,7 @@ fn charts(status: &Status, activity: &[ActivityPoint]) -> Markup {
     }
 }
 
-fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Markup; 7] {
+fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Html; 7] {
     let list = |state: &str, messages| {
         let link = Page::Messages.of(service).with("state", state);
         html! { @if messages > 0 { a href=(of_consumer(link, Some(&status.name))) { (status_count(messages)) } } @else { "0" } }
@@ -146,7 +146,7 @@ fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Markup; 7]
     ]
 }
 
-fn running(status: &Status, one: &RunningMessage) -> [Markup; 4] {
+fn running(status: &Status, one: &RunningMessage) -> [Html; 4] {
     [
         html! { strong { (short(&one.consumer)) } small { (short(&one.event_type)) } },
         process(&one.message_id.to_string()),
@@ -155,7 +155,7 @@ fn running(status: &Status, one: &RunningMessage) -> [Markup; 4] {
     ]
 }
 
-fn reader(reader: &ReaderStatus) -> [Markup; 4] {
+fn reader(reader: &ReaderStatus) -> [Html; 4] {
     [
         html! {
             strong { (short(reader.name())) }

@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::inspect::{EventFilter, EventSummary, PublishState};
 
 use super::ROWS;
@@ -55,7 +55,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     })
 }
 
-fn row(service: &str, event: &EventSummary) -> [Markup; 5] {
+fn row(service: &str, event: &EventSummary) -> [Html; 5] {
     let state = match event.state {
         PublishState::Published => badge(Tone::Good, "published"),
         PublishState::Scheduled => badge(Tone::Plain, "scheduled"),

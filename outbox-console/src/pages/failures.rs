@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::dead_letters::{Cause, Causes, FinalCause, MAX_COUNT, NextStep};
 use outbox_runtime::inspect::text::{self, option};
 
@@ -32,7 +32,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
 }
 
 /// They are discarded, so they have no repair.
-fn final_failures(service: &str, causes: &[FinalCause]) -> Markup {
+fn final_failures(service: &str, causes: &[FinalCause]) -> Html {
     // If not all were read, each number can be higher.
     let is_cut = causes.iter().map(|it| it.messages).sum::<u64>() >= MAX_COUNT.into();
     let ceiling = if is_cut { 0 } else { u64::MAX };
@@ -58,7 +58,7 @@ fn final_failures(service: &str, causes: &[FinalCause]) -> Markup {
 }
 
 /// The commands for the repairs that the console lacks. None of them changes anything.
-fn other_repairs(service: &str) -> Markup {
+fn other_repairs(service: &str) -> Html {
     let with_service = |command| format!("outbox {command} {}", option("--service", service));
     html! {
         details {
@@ -71,7 +71,7 @@ fn other_repairs(service: &str) -> Markup {
     }
 }
 
-fn row(request: &Request, service: &str, cause: &Cause) -> [Markup; 6] {
+fn row(request: &Request, service: &str, cause: &Cause) -> [Html; 6] {
     let select = |link: Link, state: &str| {
         let link = link.with("state", state).with("cause", cause.id);
         of_consumer(link, cause.consumer.as_deref())

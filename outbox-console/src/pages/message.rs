@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::dead_letters::{NextStep, ParkedDetails, ParkedMessage, ParkedState, Refusal};
 
 use super::messages::{of_consumer, tenant};
@@ -58,7 +58,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     Ok(View::new(title, body))
 }
 
-fn fields(service: &str, details: &ParkedDetails) -> Markup {
+fn fields(service: &str, details: &ParkedDetails) -> Html {
     let message = &details.message;
     let aggregate = aggregate(
         message.aggregate_type.as_deref(),
@@ -104,10 +104,10 @@ fn fields(service: &str, details: &ParkedDetails) -> Markup {
 pub(super) fn next_step(
     request: &Request,
     tone: Tone,
-    heading: &Markup,
+    heading: &Html,
     service: &str,
     message: &ParkedMessage,
-) -> Markup {
+) -> Html {
     let process = (request.params.get("id")).filter(|_| request.page == Page::Process);
     let change = |label, name| {
         let link = parts::change(service, name).with("id", message.id);
@@ -141,8 +141,8 @@ pub(super) fn repairs(
     request: &Request,
     service: &str,
     step: NextStep,
-    change: impl Fn(&'static str, &'static str) -> Markup,
-) -> Markup {
+    change: impl Fn(&'static str, &'static str) -> Html,
+) -> Html {
     html! {
         @match step {
             NextStep::SettleCall(_) => { a.button href=(Page::Calls.of(service)) { "See the calls" } },

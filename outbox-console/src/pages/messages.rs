@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::dead_letters::{ParkedFilter, ParkedMessage, ParkedState};
 
 use super::ROWS;
@@ -43,7 +43,7 @@ pub(super) fn of_consumer(link: Link, name: Option<&str>) -> Link {
 }
 
 /// A tenant, as a link to its parked messages.
-pub(super) fn tenant(service: &str, name: &str) -> Markup {
+pub(super) fn tenant(service: &str, name: &str) -> Html {
     let link = Page::Messages.of(service).with("state", "parked");
     html! { a href=(link.with("tenant", name)) { (short(name)) } }
 }
@@ -135,7 +135,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
 pub(super) fn list<'a>(
     messages: impl Iterator<Item = (&'a str, &'a ParkedMessage)>,
     may_tick: bool,
-) -> Markup {
+) -> Html {
     let row = |(service, message): (&str, &ParkedMessage)| {
         [
             html! {

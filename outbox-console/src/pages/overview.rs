@@ -1,6 +1,6 @@
 use std::time::Duration;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::inspect::{ActivityPoint, Finding, ParkedCounts, Status, text};
 
 use crate::failure::Result;
@@ -114,7 +114,7 @@ pub(super) async fn read(
     Ok((status, activity.map_err(Into::into)))
 }
 
-fn problem(request: &Request, service: &str, finding: &Finding) -> Markup {
+fn problem(request: &Request, service: &str, finding: &Finding) -> Html {
     let (tone, severity) = match finding.is_critical {
         true => (Tone::Bad, "Critical"),
         false => (Tone::Warn, "Warning"),
@@ -134,7 +134,7 @@ fn problem(request: &Request, service: &str, finding: &Finding) -> Markup {
 }
 
 /// They need no operator, so they are not a problem.
-fn final_failures(request: &Request, service: &str, status: &Status) -> Markup {
+fn final_failures(request: &Request, service: &str, status: &Status) -> Html {
     let causes = &status.final_failures;
     html! {
         @if let Some(first) = causes.first() {
@@ -172,7 +172,7 @@ fn page_of(service: &str, code: &str) -> Option<(&'static str, Link)> {
     })
 }
 
-fn numbers(status: &Status) -> Markup {
+fn numbers(status: &Status) -> Html {
     let handled = status.consumers.iter().map(|one| one.per_second);
     let parked = |of: fn(&ParkedCounts) -> u64| {
         let consumers = status.consumers.iter().map(|one| &one.parked);
@@ -216,7 +216,7 @@ pub(super) fn pending(status: &Status) -> String {
     }
 }
 
-fn charts(activity: &[ActivityPoint]) -> Markup {
+fn charts(activity: &[ActivityPoint]) -> Html {
     html! {
         div.charts {
             (delay_chart("Delay of consumers", activity, |point| point.consumers.values().map(|it| it.delay).max()))

@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::inspect::{FoundBy, ProblemKind, Services, Trace, TraceProblem};
 
 use super::{message, sagas};
@@ -70,7 +70,7 @@ const fn found_by(trace: &Trace) -> &'static str {
     }
 }
 
-fn verdict(trace: &Trace) -> Markup {
+fn verdict(trace: &Trace) -> Html {
     if trace.steps.is_empty() {
         let text = "No event was found. Search for a whole correlation id, message id, or id of an aggregate or a \
                     saga. Events that retention has removed are not shown.";
@@ -84,7 +84,7 @@ fn verdict(trace: &Trace) -> Markup {
     }
 }
 
-fn show_problem(request: &Request, trace: &Trace, problem: &TraceProblem) -> Markup {
+fn show_problem(request: &Request, trace: &Trace, problem: &TraceProblem) -> Html {
     let (service, heading) = (&problem.service, html! { strong { (problem.summary) } });
     let (label, link) = match &problem.kind {
         ProblemKind::Parked(parked) => {

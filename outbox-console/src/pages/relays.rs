@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::inspect::{InstanceStatus, Status, text};
 
 use super::messages::of_consumer;
@@ -31,7 +31,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     Ok(View::new("Relays and instances", body))
 }
 
-fn row(status: &Status, instance: &InstanceStatus) -> [Markup; 4] {
+fn row(status: &Status, instance: &InstanceStatus) -> [Html; 4] {
     let shards = status.shards.iter();
     let shards = shards.filter(|shard| shard.owner == Some(instance.owner));
     let owns = match (shards.count(), instance.partitions) {

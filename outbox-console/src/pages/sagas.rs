@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::saga::{SagaFilter, SagaStatus, SagaSummary};
 
 use super::ROWS;
@@ -101,7 +101,7 @@ pub(crate) fn link(service: &str, saga: &str, id: &str) -> Link {
 }
 
 /// A table of sagas, each with the name of its service.
-pub(super) fn summaries<'a>(sagas: impl Iterator<Item = (&'a str, &'a SagaSummary)>) -> Markup {
+pub(super) fn summaries<'a>(sagas: impl Iterator<Item = (&'a str, &'a SagaSummary)>) -> Html {
     let row = |(service, saga): (&str, &SagaSummary)| {
         [
             html! { a href=(link(service, &saga.saga, &saga.id)) { (short(&saga.id)) } small { (saga.saga) } },
@@ -115,7 +115,7 @@ pub(super) fn summaries<'a>(sagas: impl Iterator<Item = (&'a str, &'a SagaSummar
     table(columns, sagas.map(row), "No saga has this status.")
 }
 
-pub(crate) fn fields(saga: &SagaSummary) -> Markup {
+pub(crate) fn fields(saga: &SagaSummary) -> Html {
     let compensations = Some(saga.compensations.join(", ")).filter(|it| !it.is_empty());
     parts::fields([
         (
@@ -130,7 +130,7 @@ pub(crate) fn fields(saga: &SagaSummary) -> Markup {
     ])
 }
 
-fn status(saga: &SagaSummary) -> Markup {
+fn status(saga: &SagaSummary) -> Html {
     match (saga.is_overdue, saga.status) {
         (true, _) => badge(Tone::Bad, "overdue"),
         (_, status @ SagaStatus::Completed) => badge(Tone::Good, status.as_str()),
@@ -138,7 +138,7 @@ fn status(saga: &SagaSummary) -> Markup {
     }
 }
 
-fn timeouts(saga: &SagaSummary) -> Markup {
+fn timeouts(saga: &SagaSummary) -> Html {
     let list = html! {
         @for timeout in &saga.timeouts {
             div { (timeout.name) @if timeout.has_fired { " fired at " } @else { " due at " } (time(timeout.due_at)) }

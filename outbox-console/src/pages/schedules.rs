@@ -1,4 +1,4 @@
-use maud::{Markup, html};
+use maud::{Html, html};
 use outbox_runtime::schedules::{Schedule, ScheduleState};
 
 use super::ROWS;
@@ -29,7 +29,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     Ok(View::new("Schedules", html! { (filter) (cards) }))
 }
 
-fn row(request: &Request, service: &str, schedule: &Schedule) -> [Markup; 6] {
+fn row(request: &Request, service: &str, schedule: &Schedule) -> [Html; 6] {
     let tone = match schedule.state {
         ScheduleState::Active => Tone::Good,
         ScheduleState::Stopped => Tone::Plain,

@@ -19,6 +19,16 @@ mod signature;
 mod stored_as;
 mod transaction_end;
 
+/// The parts of the database port that our tests call directly.
+#[cfg(feature = "fault-points")]
+pub mod store {
+    pub use crate::store::{
+        Dialect, FailedRetry, InboxStore, LaneRequest, LogContent, LogRead, LogRequest,
+        MessageToPark, ParkResult, ParkedFailure, ParkingStore, RelayStore, Reservation,
+        ReserveResult, Role, ShardSet, TakeResult,
+    };
+}
+
 pub use std::borrow::{Cow, ToOwned};
 pub use std::boxed::Box;
 pub use std::string::String;
@@ -56,10 +66,10 @@ pub use crate::saga::definition::{
     Timeout, TimeoutMethod, read_state,
 };
 pub use crate::store::{
-    AggregateRows, AsRow, Backend, Change, Child, ChildList, ChildRow, ChildTable, Children,
-    Collection, ColumnNames, ColumnRole, ColumnTypes, CompositeId, CustomPersistence, EnumLabels,
-    GeneratedId, IdPart, IdSource, Nodes, Output, Persist, RowLock, Table, TableMapping, UniqueKey,
-    ValueObject, ValueObjectRow, Values, Variants, add_nodes, load_mapped, renamed, require_values,
+    AggregateRows, AsRow, Backend, Change, Child, ChildRow, ChildTable, Children, Collection,
+    ColumnNames, ColumnRole, ColumnTypes, CompositeId, CustomPersistence, EnumLabels, GeneratedId,
+    IdPart, IdSource, Nodes, Output, Persist, RowLock, Table, TableMapping, UniqueKey, ValueObject,
+    ValueObjectRow, Values, Variants, add_nodes, load_mapped, renamed, require_values,
 };
 pub use crate::unit_of_work::UnitOfWork;
 pub use sqlx::error::BoxDynError;

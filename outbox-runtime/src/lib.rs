@@ -57,13 +57,6 @@ mod clock;
 mod cooperative;
 mod coordination;
 mod database_broker;
-mod deprecated;
-// `domain`, `handler` and `store` are public for programs of version 0.1.0. For rustdoc they are private, because
-// its JSON leaves out the items of a hidden module, even if they are exported elsewhere.
-#[cfg(not(doc))]
-#[doc(hidden)]
-pub mod domain;
-#[cfg(doc)]
 mod domain;
 mod error;
 #[cfg(feature = "fault-points")]
@@ -71,10 +64,6 @@ pub mod fault;
 #[cfg(not(feature = "fault-points"))]
 #[allow(unreachable_pub, reason = "the feature makes the module public")]
 mod fault;
-#[cfg(not(doc))]
-#[doc(hidden)]
-pub mod handler;
-#[cfg(doc)]
 mod handler;
 pub mod health;
 pub mod inbox;
@@ -90,10 +79,6 @@ pub mod relay;
 pub mod retention;
 pub mod saga;
 mod service;
-#[cfg(not(doc))]
-#[doc(hidden)]
-pub mod store;
-#[cfg(doc)]
 mod store;
 mod task;
 pub mod telemetry;

@@ -4,14 +4,12 @@ use futures_util::future::BoxFuture;
 use super::delivery::Acknowledge;
 use super::error::{BoxError, BrokerError};
 use super::stream_offset::StreamOffset;
-use crate::deprecated::Attempt;
 
 /// Acknowledges a message. Dropping it requests redelivery.
 pub(crate) struct AckHandle {
     acknowledge: BoxFuture<'static, Result<(), BoxError>>,
     /// `None` once the message is acknowledged.
     redeliver: Option<Box<dyn FnOnce() + Send>>,
-    attempt: Attempt,
     stream_offset: StreamOffset,
     is_near_delivery_limit: bool,
 }
@@ -25,7 +23,6 @@ impl AckHandle {
         Self {
             acknowledge: Box::pin(acknowledge),
             redeliver: Some(Box::new(redeliver)),
-            attempt: Attempt::FIRST,
             stream_offset: StreamOffset::NOT_STORED,
             is_near_delivery_limit: false,
         }
@@ -42,13 +39,6 @@ impl AckHandle {
     #[allow(dead_code, reason = "only the adapters use it")]
     pub(crate) fn near_delivery_limit(mut self, is_near: bool) -> Self {
         self.is_near_delivery_limit = is_near;
-        self
-    }
-
-    /// Sets the deprecated `Delivery::attempt`.
-    #[allow(dead_code, reason = "only the adapters use it")]
-    pub(crate) fn with_attempt(mut self, attempt: u32) -> Self {
-        self.attempt = Attempt::new(attempt);
         self
     }
 }
@@ -68,10 +58,6 @@ impl Acknowledge for AckHandle {
 
     fn is_near_delivery_limit(&self) -> bool {
         self.is_near_delivery_limit
-    }
-
-    fn delivery_attempt(&self) -> &Attempt {
-        &self.attempt
     }
 }
 

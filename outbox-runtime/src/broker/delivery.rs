@@ -7,7 +7,6 @@ use time::OffsetDateTime;
 use super::audience::Audience;
 use super::error::BrokerError;
 use super::stream_offset::StreamOffset;
-use crate::deprecated::Attempt;
 use crate::domain::Message;
 
 /// A message from a broker. It must be acknowledged.
@@ -109,16 +108,5 @@ pub trait Acknowledge: Send {
     #[doc(hidden)]
     fn __audience(&self) -> Option<&Arc<Audience>> {
         None
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "the runtime drops a delivery instead; request the redelivery in `Drop`"]
-    async fn nack(self: Box<Self>) -> Result<(), BrokerError> {
-        Ok(())
-    }
-
-    #[doc(hidden)]
-    fn delivery_attempt(&self) -> &Attempt {
-        &Attempt::FIRST
     }
 }

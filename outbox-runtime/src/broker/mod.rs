@@ -85,15 +85,6 @@ pub use {
     topics::Topics,
 };
 
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::deprecated::Sharing;
-
-#[cfg(feature = "rabbitmq")]
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::deprecated::Unroutable;
-
 /// The header with the position at the broker, which only a message that could not be decoded has.
 pub(crate) const POSITION_HEADER: &str = "outbox-position";
 

@@ -1,4 +1,3 @@
-use std::collections::BTreeSet;
 use std::fmt;
 use std::num::NonZeroU16;
 use std::ops::RangeInclusive;
@@ -8,7 +7,6 @@ use std::time::Duration;
 use super::cloud_events::ContentMode;
 use super::error::ConfigError;
 use super::foreign::ForeignTopic;
-use super::subscriber::Subscription;
 use super::topics::Topics;
 use crate::error::options_error::{self, clamp};
 
@@ -46,7 +44,6 @@ pub struct BrokerOptions {
     pub(super) credentials: Option<Credentials>,
     pub(super) root_certificate: Option<PathBuf>,
     pub(super) client_certificate: Option<ClientCertificate>,
-    pub(crate) deliver_also: BTreeSet<String>,
 }
 
 impl BrokerOptions {
@@ -63,7 +60,6 @@ impl BrokerOptions {
             credentials: None,
             root_certificate: None,
             client_certificate: None,
-            deliver_also: BTreeSet::new(),
         }
     }
 
@@ -178,13 +174,6 @@ impl BrokerOptions {
     #[cfg(any(test, feature = "nats", feature = "kafka", feature = "rabbitmq"))]
     pub(super) fn start_within(&self) -> Duration {
         self.confirm_within / 2
-    }
-
-    /// The subscription with the event types of the deprecated `deliver_also`.
-    #[allow(dead_code, reason = "only the adapters use it")]
-    pub(super) fn extend(&self, mut subscription: Subscription) -> Subscription {
-        subscription.event_types.extend(self.deliver_also.clone());
-        subscription
     }
 }
 

@@ -58,16 +58,8 @@ pub trait Subscriber: Send + Sync {
     /// With `None`, each member subscribes once. Otherwise it subscribes to each partition that it leases.
     /// They are numbered from 0, and all messages of an ordering key are in one. While a lease moves, two
     /// members may read the same partition for a short time. This causes duplicates, but keeps the order.
-    #[allow(deprecated)]
     fn leased_partitions(&self) -> Option<NonZeroU16> {
-        self.sharing().partitions()
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `leased_partitions`"]
-    #[allow(deprecated)]
-    fn sharing(&self) -> crate::deprecated::Sharing {
-        crate::deprecated::Sharing::ByBroker
+        None
     }
 
     /// Whether the broker can drop messages that are redelivered too often. Default: `false`.
@@ -169,14 +161,7 @@ pub trait Deliveries: Send {
 
     /// Why the subscription currently receives only some messages or none, such as a lost connection or
     /// a missing topic. The consumer reports it in its health.
-    #[allow(deprecated)]
     fn problem(&self) -> Option<String> {
-        self.trouble()
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `problem`"]
-    fn trouble(&self) -> Option<String> {
         None
     }
 
@@ -217,8 +202,6 @@ impl<S: Subscriber + ?Sized> Subscriber for Arc<S> {
     fn __group_storage(&self) -> GroupStorage<'_> {
         (**self).__group_storage()
     }
-
-    crate::deprecated::sharing!();
 
     async fn subscribe(
         &self,

@@ -53,7 +53,6 @@ pub fn install(point: Point, when: When, action: Action) -> Installed {
 
 /// Runs the actions that are installed at a point.
 pub(crate) async fn at(point: Point) -> io::Result<()> {
-    crate::deprecated::count_arrival(point);
     // The lock is released before the actions run.
     for action in arrive(point) {
         action.execute(point).await?;

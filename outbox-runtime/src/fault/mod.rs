@@ -58,11 +58,6 @@ pub use point::Point;
 pub(crate) use steps::{PlannedCrash, SimulatedCrash, step, with_steps};
 pub use timers::Timers;
 
-#[cfg(feature = "fault-points")]
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::deprecated::arrivals;
-
 /// Does nothing.
 #[cfg(not(feature = "fault-points"))]
 #[allow(

@@ -88,7 +88,3 @@ pub(crate) use subscription::{Announcement, SUBSCRIPTION, read_consumer_list, re
 pub(crate) use typed::TypedOutbox;
 pub use waiting::TrackedEvents;
 pub(crate) use waiting::{awaited, linked_handlers};
-
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::deprecated::OnUnreadable;

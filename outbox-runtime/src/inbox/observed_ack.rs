@@ -6,7 +6,6 @@ use async_trait::async_trait;
 
 use crate::broker::audience::Audience;
 use crate::broker::{Acknowledge, BrokerError, Delivery, StreamOffset};
-use crate::deprecated::Attempt;
 
 /// Tracks a delivery. It is dropped when the delivery is acknowledged or dropped.
 pub(super) trait AckObserver: Send + 'static {
@@ -51,9 +50,5 @@ impl<O: AckObserver> Acknowledge for ObservedAck<O> {
 
     fn __audience(&self) -> Option<&Arc<Audience>> {
         self.inner.__audience()
-    }
-
-    fn delivery_attempt(&self) -> &Attempt {
-        self.inner.delivery_attempt()
     }
 }

@@ -68,8 +68,6 @@ pub struct ConsumerOptions {
     pub(super) broker_timeout: Duration,
     pub(super) on_unhandled: OnUnhandled,
     pub(super) loop_threshold: u32,
-    /// Set by the deprecated `on_unreadable`.
-    pub(crate) discards_unreadable: bool,
     pub(super) shutdown_deadline: Duration,
 }
 
@@ -94,7 +92,6 @@ impl ConsumerOptions {
             broker_timeout: Duration::from_secs(30),
             on_unhandled: OnUnhandled::default(),
             loop_threshold: 100,
-            discards_unreadable: false,
             shutdown_deadline: Duration::from_secs(30),
         }
     }

@@ -105,10 +105,6 @@ pub use counters::RelayCounts;
 pub use options::RelayOptions;
 pub(crate) use part::RelayPart;
 
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::deprecated::RelayOptionsError;
-
 /// Publishes the events of an [`Outbox`] with a [`Publisher`].
 ///
 /// An [`App`](crate::App) runs one. Several instances of a service share the work.

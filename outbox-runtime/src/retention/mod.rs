@@ -23,7 +23,3 @@ pub use cleaner::Cleaner;
 pub(crate) use declared::Declaration;
 pub use options::{Keep, Removed, Retention};
 pub(crate) use passes::CleanerPart;
-
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::deprecated::RetentionError;

@@ -114,10 +114,10 @@ pub(crate) use mapping::{
     create_statements, downcast, downcast_all, erase_ids, table_of,
 };
 pub use mapping::{
-    AggregateRegistration, AggregateRows, AsRow, Child, ChildList, ChildRow, ChildTable, Children,
-    Collection, ColumnNames, ColumnRole, CompositeId, Element, GeneratedId, Generates, IdPart,
-    IdQuery, IdSource, MappingProblem, Node, Nodes, Output, Table, TableMapping, UniqueKey,
-    ValueObject, ValueObjectRow, Variants, add_nodes, load_mapped, renamed, require_values,
+    AggregateRegistration, AggregateRows, AsRow, Child, ChildRow, ChildTable, Children, Collection,
+    ColumnNames, ColumnRole, CompositeId, Element, GeneratedId, Generates, IdPart, IdQuery,
+    IdSource, MappingProblem, Node, Nodes, Output, Table, TableMapping, UniqueKey, ValueObject,
+    ValueObjectRow, Variants, add_nodes, load_mapped, renamed, require_values,
 };
 #[cfg(feature = "testing")]
 pub(crate) use mapping::{DumpedTable, TableDump, dump_mapped, dump_plain};
@@ -172,11 +172,6 @@ pub use workflows::saga_row::{SagaRow, SagaStatus};
 pub use workflows::saga_timeouts::{InstanceLag, ReadyRequest, ReadyTimeout};
 pub use workflows::sagas::{HistoryRow, SagaFilter, SagaKind};
 pub use workflows::schedule::{MovedEvents, ScheduleStore};
-
-#[allow(deprecated)]
-pub use crate::deprecated::{
-    Act, Letter, LetterContent, LetterDetails, LetterId, LetterIdError, LetterState, Side,
-};
 
 /// The result of an operation. The caller adds what it was doing to an error.
 pub type SqlResult<T> = Result<T, sqlx::Error>;

@@ -4,7 +4,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::support::*;
-use outbox_runtime::store::{Dialect, InboxStore, Names, Reservation, ReserveResult};
+use outbox_runtime::__private::store::{Dialect, InboxStore, Reservation, ReserveResult};
+use outbox_runtime::Names;
 use outbox_tests::{DeliveryOutcome, MockSubscriber, message, postgres};
 use sqlx::postgres::PgPoolOptions;
 use sqlx::{Connection, Executor, Postgres};

@@ -1,6 +1,6 @@
 use outbox_runtime::__private::AggregateRegistration;
+use outbox_runtime::__private::TableMapping;
 use outbox_runtime::prelude::*;
-use outbox_runtime::store::TableMapping;
 use outbox_runtime::{Persist, ValueObject};
 use serde::{Deserialize, Serialize};
 

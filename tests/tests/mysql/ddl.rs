@@ -4,8 +4,8 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use outbox_runtime::dead_letters::ParkedFilter;
-use outbox_runtime::handler::States;
 use outbox_runtime::inbox::Consumer;
+use outbox_runtime::inbox::States;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, SCHEMA, id};
 use outbox_tests::{Fixture, MockSubscriber, RunningConsumer, consumer_options, message, mysql};

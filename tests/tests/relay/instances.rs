@@ -330,7 +330,7 @@ async fn a_busy_database_does_not_stop_a_relay_on_sqlite() {
 
 /// A claim can wait for SQLite's write lock until another instance has deleted the expired lease.
 mod without_a_lease {
-    use outbox_runtime::store::Role;
+    use outbox_runtime::__private::store::Role;
 
     use super::*;
 

@@ -608,7 +608,7 @@ async fn a_relay_that_stops_on_a_slow_disk_parks_what_it_holds<DB: TestDatabase>
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn a_transaction_that_locks_shards_may_not_stay_idle() {
-    use outbox_runtime::store::{Dialect, ParkingStore, Role};
+    use outbox_runtime::__private::store::{Dialect, ParkingStore, Role};
     use sqlx::Postgres;
 
     let fixture = outbox_tests::postgres().await;

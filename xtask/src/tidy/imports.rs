@@ -83,9 +83,6 @@ const UPWARDS: [(&str, &str); 2] = [
     ("broker/mod.rs", "DatabaseBroker"),
 ];
 
-/// It may import everything, and all modules may export its items under their old paths.
-const DEPRECATED: &str = "deprecated";
-
 /// Files outside of the backends' own folders that may name a backend. `__private` registers a handler
 /// that is generic over the database for each of them.
 const BACKEND_USERS: [&str; 6] = [
@@ -105,7 +102,7 @@ pub(super) fn check_layers(source: &Source) -> Vec<Finding> {
     let segments: Vec<&str> = file.trim_end_matches(".rs").split('/').collect();
     let segment = |index: usize| segments.get(index).copied().unwrap_or_default();
     let from = Layer::new(segment(0), segment(1));
-    if TOP.contains(&from.module) || from.module == DEPRECATED {
+    if TOP.contains(&from.module) {
         return Vec::new();
     }
     let Some(allowed) = from.allowed() else {
@@ -120,7 +117,7 @@ pub(super) fn check_layers(source: &Source) -> Vec<Finding> {
         let is_known = to.allowed().is_some() || TOP.contains(&to.module);
         let is_allowed = from == to
             || UPWARDS.contains(&(file, path.segment(1)))
-            || ["", DEPRECATED].contains(&to.module)
+            || to.module.is_empty()
             || (to.backend.is_none() && allowed.split(' ').any(|layer| layer == to.module))
             || (!is_known && path.is_macro);
         let message = match is_known {

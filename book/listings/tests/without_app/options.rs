@@ -88,16 +88,14 @@ fn check_defaults(section: &str, defaults: &impl Debug) {
     let fields = code.lines().filter_map(|line| line.strip_prefix("    "));
     for field in fields.filter(|field| field.starts_with(char::is_alphabetic)) {
         let option = field.split(':').next().unwrap_or_default();
-        // The field `pass` has options of its own, only tests can set the next two, two record whether a default
-        // applies, and the last two are deprecated.
+        // The field `pass` has options of its own, only tests can set the next two, and the last two record
+        // whether a default applies.
         let hidden = [
             "pass",
             "timers",
             "has_test_broker",
             "has_default_batch_size",
             "is_prefetch_set",
-            "deliver_also",
-            "discards_unreadable",
         ];
         let is_listed = hidden.contains(&option) || rows.iter().any(|row| has_name(row, option));
         assert!(is_listed, "{section}::{option} is not on the page");

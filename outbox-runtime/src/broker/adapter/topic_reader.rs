@@ -134,10 +134,6 @@ impl Deliveries for TopicReader {
         next.map_err(|error| BrokerError::new("receiving", error))
     }
 
-    fn trouble(&self) -> Option<String> {
-        self.problem()
-    }
-
     fn problem(&self) -> Option<String> {
         self.unreadable.problem().or_else(&self.client_problem)
     }

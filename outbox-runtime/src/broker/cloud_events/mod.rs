@@ -36,9 +36,6 @@ mod reading;
 mod times;
 mod writing;
 
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::deprecated::cloud_events::{binary, structured};
 pub use decoding::{Decoded, Decoder};
 pub(crate) use message_ids::derived_id;
 #[cfg(feature = "nats")]

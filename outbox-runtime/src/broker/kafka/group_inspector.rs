@@ -31,7 +31,6 @@ impl GroupInspector for KafkaBroker {
         label: Option<InboxLabel>,
     ) -> Result<Box<dyn Deliveries>, BrokerError> {
         self.settings.options.check_partition(&subscription)?;
-        let subscription = self.settings.options.extend(subscription);
         let subscribed = subscribe::subscribe(self, &subscription, label).await;
         subscribed.map_err(|error| BrokerError::new("subscribing", error))
     }

@@ -233,10 +233,6 @@ impl Deliveries for Reader {
         }))
     }
 
-    fn trouble(&self) -> Option<String> {
-        self.problem()
-    }
-
     fn problem(&self) -> Option<String> {
         self.assignment
             .connection_error()

@@ -36,7 +36,6 @@ pub(super) struct StreamOptions<'a> {
     pub(super) replicas: Option<u16>,
     pub(super) max_bytes: Option<i64>,
     pub(super) keep: Duration,
-    pub(super) duplicate_window: Duration,
 }
 
 /// Creates streams, and raises their replicas later.
@@ -84,11 +83,6 @@ fn config(options: &StreamOptions<'_>, topic: &str) -> Config {
         storage: StorageType::File,
         num_replicas: options.replicas.map_or(REPLICAS, usize::from),
         max_age: options.keep,
-        // The server rejects a window that is longer than `max_age`.
-        duplicate_window: match options.keep.is_zero() {
-            true => options.duplicate_window,
-            false => options.duplicate_window.min(options.keep),
-        },
         ..Config::default()
     };
     if let Some(bytes) = options.max_bytes {

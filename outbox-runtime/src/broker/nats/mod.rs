@@ -79,8 +79,6 @@ pub struct NatsBroker {
     max_bytes: Option<i64>,
     ack_wait: Duration,
     keep: Duration,
-    /// Set by the deprecated `duplicate_window`. Zero: the server's default.
-    pub(crate) duplicate_window: Duration,
     settings: Settings,
     connection: LazyConnection<Connection>,
     creator: Arc<StreamCreator>,
@@ -116,7 +114,6 @@ impl NatsBroker {
             max_bytes: None,
             ack_wait: ACK_WAIT,
             keep: Duration::ZERO,
-            duplicate_window: Duration::ZERO,
             creator: Arc::default(),
             last_sent: Arc::default(),
             other_streams: Arc::default(),

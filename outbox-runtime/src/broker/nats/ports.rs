@@ -41,8 +41,6 @@ impl Subscriber for NatsBroker {
         Some(self.options.partitions)
     }
 
-    crate::deprecated::sharing!();
-
     fn __group_storage(&self) -> GroupStorage<'_> {
         GroupStorage::Broker(self)
     }

@@ -237,12 +237,10 @@ impl Reader {
             let acknowledged = reader.acknowledge(reply).await;
             acknowledged.inspect(|()| progress.acknowledge(sequence))
         };
-        let attempt = u32::try_from(info.delivered).unwrap_or(u32::MAX);
         let ack_handle = self
             .redelivery
             .ack_handle(acknowledge)
-            .at(&*stream.name, Some(sequence))
-            .with_attempt(attempt);
+            .at(&*stream.name, Some(sequence));
         Ok(Some(decoded.deliver(ack_handle)))
     }
 

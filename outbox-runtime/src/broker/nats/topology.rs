@@ -26,7 +26,6 @@ pub(super) async fn stream_of(
         replicas: broker.replicas,
         max_bytes: broker.max_bytes,
         keep: broker.keep,
-        duplicate_window: broker.duplicate_window,
     };
     let stream = broker
         .creator

@@ -78,8 +78,6 @@ pub struct RabbitMqBroker {
     queue_type: Option<QueueType>,
     unroutable_after: Duration,
     allow_unroutable: BTreeSet<String>,
-    /// Set by the deprecated `unroutable`: whether events without a queue are published or dead.
-    pub(crate) accepts_unroutable: Option<bool>,
     max_message_bytes: usize,
     publishing: LazyConnection<Connection>,
     consuming: Arc<ConsumingConnections>,
@@ -130,7 +128,6 @@ impl RabbitMqBroker {
             queue_type: None,
             unroutable_after: UNROUTABLE_AFTER,
             allow_unroutable: BTreeSet::new(),
-            accepts_unroutable: None,
             max_message_bytes: MAX_MESSAGE_BYTES,
             publishing: connect(&settings, "outbox publishing"),
             consuming: Arc::new(ConsumingConnections::new(settings)),

@@ -35,8 +35,6 @@ impl Subscriber for RabbitMqBroker {
         Some(self.options.partitions)
     }
 
-    crate::deprecated::sharing!();
-
     fn has_delivery_limit(&self) -> bool {
         true
     }
@@ -46,7 +44,6 @@ impl Subscriber for RabbitMqBroker {
         subscription: Subscription,
     ) -> Result<Box<dyn Deliveries>, BrokerError> {
         self.options.check_partition(&subscription)?;
-        let subscription = self.options.extend(subscription);
         let subscribed = reader::subscribe(self, subscription).await;
         subscribed.map_err(|error| BrokerError::new("subscribing", error))
     }

@@ -20,8 +20,7 @@ pub(super) async fn publish(
 ) -> Result<(), PublishError> {
     let outgoing = OutgoingMessage::new(broker, message)?;
     let event_type = message.metadata.event_type.as_str();
-    let is_mandatory =
-        !broker.allow_unroutable.contains(event_type) && broker.accepts_unroutable != Some(true);
+    let is_mandatory = !broker.allow_unroutable.contains(event_type);
     let limit = broker.options.confirm_within;
     let connection = timeout_at(begun_by, broker.publishing.get()).await;
     let connection = connection.map_err(|_| Failure::NoAnswer(limit))?;
@@ -51,12 +50,6 @@ pub(super) async fn publish(
                     "the exchange {exchange} has no queue for {event_type}; start the services that \
                      handle it, and all servers of the cluster"
                 )),
-                false if broker.accepts_unroutable == Some(false) => {
-                    PublishError::permanent(format!(
-                        "the exchange {exchange} has no queue for {event_type}; start a service that handles it, or \
-                     call `allow_unroutable`"
-                    ))
-                }
                 false => PublishError::NoSubscription,
             })
         }

@@ -121,14 +121,12 @@ impl Reader {
             let _ = message.acker.ack(BasicAckOptions::default()).now_or_never();
             return None;
         };
-        let attempt = 1 + u32::from(message.redelivered);
         let is_near_limit = is_near_delivery_limit(&message);
         let ack_handle = self
             .redelivery
             .ack_handle(acknowledge(message.acker))
             .at(exchange, None)
-            .near_delivery_limit(is_near_limit)
-            .with_attempt(attempt);
+            .near_delivery_limit(is_near_limit);
         Some(Ok(decoded.deliver(ack_handle)))
     }
 

@@ -36,7 +36,6 @@ impl GroupInspector for RedisBroker {
         label: Option<InboxLabel>,
     ) -> Result<Box<dyn Deliveries>, BrokerError> {
         self.options.check_partition(&subscription)?;
-        let subscription = self.options.extend(subscription);
         let subscribed = reader::subscribe(self, &subscription, label).await;
         subscribed.map_err(|error| BrokerError::new("subscribing", error))
     }

@@ -33,8 +33,6 @@ impl Subscriber for RedisBroker {
         Some(self.options.partitions)
     }
 
-    crate::deprecated::sharing!();
-
     fn __group_storage(&self) -> GroupStorage<'_> {
         GroupStorage::Broker(self)
     }

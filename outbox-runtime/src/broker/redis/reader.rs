@@ -295,7 +295,6 @@ impl Reader {
                         lock(&acknowledging.progress).finish(entry);
                         Ok(acknowledging.acknowledge(&[id]).await?)
                     });
-                    let ack_handle = ack_handle.with_attempt(if is_new { 1 } else { 2 });
                     batch.push(decoded.deliver(ack_handle.at(&group.key, offset)));
                 }
                 (None, _) => done.push(id),

@@ -81,17 +81,6 @@ impl Recipients {
                 );
                 Some(Recipient::OfOtherProgram(consumer))
             }
-            Route::Discarded(consumer) => {
-                counters.unreadable(&consumer);
-                warn!(
-                    event_type = metadata.event_type,
-                    schema_version = metadata.schema_version,
-                    message_id = %metadata.message_id,
-                    consumer,
-                    "unsupported schema version; `on_unreadable` discards the message"
-                );
-                None
-            }
             Route::Undecodable(reason) => {
                 counters.unreadable("");
                 // The reason can contain the payload, and characters that databases reject.

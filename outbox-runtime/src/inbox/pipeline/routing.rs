@@ -16,8 +16,6 @@ pub(super) enum Route<'a, H> {
     OtherProgram(String),
     /// Only another program can read the schema version for this consumer.
     OtherVersion(String),
-    /// Like `OtherVersion`, but the deprecated `on_unreadable` discards the message.
-    Discarded(String),
     /// The message could not be decoded, for this reason.
     Undecodable(&'a str),
     /// The event was republished for this consumer, which has no handler for it.
@@ -48,7 +46,6 @@ pub(super) fn routes<'a, H>(
     let own = own.skip(received.finished_handlers).map(Route::Own);
     let others = others.map(|other| match other.has_other_version {
         false => Route::OtherProgram(other.name),
-        true if options.discards_unreadable => Route::Discarded(other.name),
         true => Route::OtherVersion(other.name),
     });
     let mut routes: Vec<_> = own.chain(others).collect();
@@ -128,11 +125,10 @@ mod tests {
     #[test]
     fn on_unhandled_applies_only_without_any_consumer() {
         let received = received(message());
-        let mut options = ConsumerOptions::new().on_unhandled(OnUnhandled::Park);
+        let options = ConsumerOptions::new().on_unhandled(OnUnhandled::Park);
         let expected = [Route::Unhandled(OnUnhandled::Park)];
         assert_eq!(route(&received, &[], &[], &options), expected);
-        options.discards_unreadable = true;
-        let expected = [Route::Discarded("mail".to_owned())];
+        let expected = [Route::OtherVersion("mail".to_owned())];
         assert_eq!(route(&received, &[], &[true], &options), expected);
     }
 

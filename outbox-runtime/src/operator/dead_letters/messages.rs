@@ -87,10 +87,6 @@ pub struct Page {
     /// Whether a [bounded](ParkedFilter::bounded) search ended before the page was full. `next` continues it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_partial: bool,
-    #[doc(hidden)]
-    #[deprecated = "use `messages`"]
-    #[serde(skip)]
-    pub letters: Vec<ParkedMessage>,
 }
 
 impl<DB: Backend> Outbox<DB> {
@@ -143,11 +139,7 @@ impl<DB: Backend> DeadLetters<DB> {
     ///
     /// # Cancel safety
     /// Cancel safe: it only reads.
-    pub async fn show(
-        &self,
-        id: impl Into<ParkedId>,
-    ) -> Result<Option<ParkedDetails>, DeadLetterError> {
-        let id = id.into().resolve(&self.outbox.inner).await?;
+    pub async fn show(&self, id: ParkedId) -> Result<Option<ParkedDetails>, DeadLetterError> {
         let mut connection = self.outbox.inner.connection().await?;
         self.outbox
             .inner
@@ -230,9 +222,7 @@ impl Service {
             true => messages.last().map(|message| message.id),
             false => search.stopped_at().map(ParkedId::new),
         };
-        #[allow(deprecated)]
         Ok(Page {
-            letters: messages.clone(),
             messages,
             next,
             is_partial: next.is_some() && !has_more,
@@ -272,7 +262,6 @@ impl Service {
         let notes = store.parked_notes(connection, &message, MAX_SHOWN).await?;
         let list = store.consumer_list(connection).await?;
         list.names.show(&mut message.consumer);
-        #[allow(deprecated)]
         Ok(Some(ParkedDetails {
             failed_attempts: store.parked_attempts(connection, id).await?,
             notes,
@@ -280,7 +269,6 @@ impl Service {
                 .into_iter()
                 .map(|(_, id)| ParkedId::new(id))
                 .collect(),
-            letter: message.clone(),
             message,
             content,
         }))

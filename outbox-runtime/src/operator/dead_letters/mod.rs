@@ -64,10 +64,3 @@ pub use preview::Preview;
 pub use report::{ChunkReport, Outcome, Refusal, RefusalCount, Target, Totals};
 pub(crate) use run::RunState;
 pub use run::{Run, Selection};
-
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::deprecated::{
-    Act, Letter, LetterContent, LetterDetails, LetterFilter, LetterId, LetterIdError, LetterState,
-    Side,
-};

@@ -128,7 +128,6 @@ impl Service {
         ids: &BTreeSet<ParkedId>,
         selection: &Selection,
     ) -> Result<Vec<LastError>, DeadLetterError> {
-        let ids = ParkedId::resolve_all(ids, self).await?;
         let ids = Vec::from_iter(ids.iter().map(|id| id.number()));
         let request = ParkedRequest {
             limit: MAX_COUNT.into(),

@@ -21,14 +21,6 @@ pub struct ChunkReport {
     pub outcomes: Vec<Outcome>,
     /// The totals of the run so far.
     pub so_far: Totals,
-    #[doc(hidden)]
-    #[deprecated = "use `action`"]
-    #[serde(skip)]
-    pub act: OperatorAction,
-    #[doc(hidden)]
-    #[deprecated = "a chunk can have both sides; use `Target::consumer`"]
-    #[serde(skip)]
-    pub side: crate::deprecated::ChunkSide,
 }
 
 /// The result for one message.
@@ -41,23 +33,9 @@ pub struct Outcome {
     pub message: Option<Target>,
     /// Why nothing was done; `None` if the message was requeued or discarded.
     pub refusal: Option<Refusal>,
-    #[doc(hidden)]
-    #[deprecated = "use `message`"]
-    #[serde(skip)]
-    pub letter: Option<Target>,
 }
 
 impl Outcome {
-    #[allow(deprecated)]
-    pub(super) fn new(id: ParkedId, message: Option<Target>, refusal: Option<Refusal>) -> Self {
-        Self {
-            id,
-            letter: message.clone(),
-            message,
-            refusal,
-        }
-    }
-
     /// Whether the message was requeued or discarded, or would be in a dry run.
     pub fn is_done(&self) -> bool {
         self.refusal.is_none()

@@ -176,9 +176,6 @@ impl RunState {
     pub(crate) async fn next_chunk(&mut self) -> Result<Option<ChunkReport>, DeadLetterError> {
         check_range("chunk_size", self.chunk, MAX_CHUNK)?;
         self.selection.filter.check()?;
-        if let (Some(ids), i64::MIN) = (&mut self.selection.ids, self.position) {
-            *ids = ParkedId::resolve_all(ids, &self.service).await?;
-        }
         if self.totals.is_partial {
             return Ok(None);
         }
@@ -192,11 +189,8 @@ impl RunState {
         self.position = last;
         self.totals.add(&outcomes);
         self.totals.is_partial = has_stopped;
-        #[allow(deprecated)]
         Ok(Some(ChunkReport {
             action: self.action,
-            act: self.action,
-            side: crate::deprecated::Side::of_first(&outcomes),
             dry_run: self.mode == Mode::DryRun,
             outcomes,
             so_far: self.totals.clone(),
@@ -316,14 +310,18 @@ impl RunState {
                 Some(message) => {
                     let refusal = find_refusal(self.action, &message, locked.contains(&number));
                     let behind = behind.remove(&number).unwrap_or_default();
-                    Some(Outcome::new(
+                    Some(Outcome {
                         id,
-                        Some(Target::new(message, behind)),
+                        message: Some(Target::new(message, behind)),
                         refusal,
-                    ))
+                    })
                 }
                 // It matched the filter before the locks, but no longer.
-                None => by_id.then(|| Outcome::new(id, None, Some(Refusal::NotFound))),
+                None => by_id.then_some(Outcome {
+                    id,
+                    message: None,
+                    refusal: Some(Refusal::NotFound),
+                }),
             }
         });
         Ok(outcomes.collect())

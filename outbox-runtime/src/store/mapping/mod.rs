@@ -78,7 +78,7 @@ pub(crate) use load::LoadedRows;
 pub use load::{AggregateRows, load_mapped};
 pub(crate) use moves::EntityWrites;
 pub use names::{ColumnNames, ColumnRole, Variants, renamed};
-pub use node::{AsRow, ChildList, Element, Node, Nodes, add_nodes};
+pub use node::{AsRow, Element, Node, Nodes, add_nodes};
 pub use output::Output;
 pub use problem::MappingProblem;
 pub use registration::AggregateRegistration;

@@ -142,6 +142,3 @@ impl<'a, DB: Backend> Node<'a, DB> for RootNode<'a, DB> {
         self.0.add_children(field, nodes);
     }
 }
-
-/// The result of `Persist::child_list`, whose signature is released.
-pub trait ChildList<DB> {}

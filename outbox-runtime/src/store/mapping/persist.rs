@@ -6,9 +6,7 @@ use sqlx::error::BoxDynError;
 
 use super::{AggregateKind, AnyAggregate, Nodes, downcast_all};
 use crate::domain::Aggregate;
-use crate::store::{
-    AggregateRows, Backend, ChildList, ColumnTypes, Output, TableMapping, UniqueKey,
-};
+use crate::store::{AggregateRows, Backend, ColumnTypes, Output, TableMapping, UniqueKey};
 
 /// A change of an aggregate's row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -117,12 +115,6 @@ pub trait Persist<DB: Backend>: Aggregate {
     /// Adds the children in the field with this index.
     #[doc(hidden)]
     fn __add_children<'a>(&'a self, _field: usize, _nodes: &mut Nodes<'a, DB>) {}
-
-    /// Unused. Its signature is released.
-    #[doc(hidden)]
-    fn child_list(&self, _index: usize) -> Option<&dyn ChildList<DB>> {
-        None
-    }
 
     /// Writes an aggregate without a [`table`](Self::table). Returns `false` if the stored version is
     /// not `expected_version`, or if a new aggregate already exists.
@@ -289,15 +281,6 @@ pub trait Stores<A: Aggregate>: Backend {
     ) -> BoxFuture<'a, Result<Vec<A>, sqlx::Error>>;
 
     #[doc(hidden)]
-    fn bind_id(aggregate: &A, arguments: &mut Self::Arguments) -> Result<(), BoxDynError>;
-
-    #[doc(hidden)]
-    fn bind_others(aggregate: &A, arguments: &mut Self::Arguments) -> Result<(), BoxDynError>;
-
-    #[doc(hidden)]
-    fn child_list(aggregate: &A, index: usize) -> Option<&dyn ChildList<Self>>;
-
-    #[doc(hidden)]
     fn __read_id(row: &Self::Row, first: usize) -> Result<A::Id, sqlx::Error>;
 
     #[doc(hidden)]
@@ -337,18 +320,6 @@ impl<DB: Backend, A: Persist<DB>> Stores<A> for DB {
     ) -> BoxFuture<'a, Result<Vec<A>, sqlx::Error>> {
         let found = <DB as Stores<A>>::__KIND.load_by_key(connection, key.index, &*key.values);
         Box::pin(async move { downcast_all(found.await?) })
-    }
-
-    fn bind_id(aggregate: &A, arguments: &mut Self::Arguments) -> Result<(), BoxDynError> {
-        aggregate.bind_id(arguments)
-    }
-
-    fn bind_others(aggregate: &A, arguments: &mut Self::Arguments) -> Result<(), BoxDynError> {
-        aggregate.bind_others(arguments)
-    }
-
-    fn child_list(aggregate: &A, index: usize) -> Option<&dyn ChildList<Self>> {
-        aggregate.child_list(index)
     }
 
     fn __read_id(row: &DB::Row, first: usize) -> Result<A::Id, sqlx::Error> {

@@ -222,16 +222,6 @@ impl Store {
         request.query(&count).one(connection).await
     }
 
-    /// The id of the relay's message for an event of the outbox.
-    pub(crate) async fn parked_event(
-        &self,
-        connection: &mut dyn Session,
-        log_id: i64,
-    ) -> SqlResult<Option<i64>> {
-        let query = self.sql.parked_of_event.bind(log_id);
-        query.optional(connection).await
-    }
-
     /// Returns the columns that [`list_parked`](Self::list_parked) leaves out.
     pub(crate) async fn parked_content(
         &self,
@@ -290,7 +280,6 @@ impl ParkedRequest<'_> {
             .bind(criteria.older_than)
             .bind(criteria.newer_than)
             .bind(&criteria.cause)
-            .bind(criteria.is_of_relay)
     }
 }
 
@@ -400,14 +389,10 @@ impl FromRow for FailedAttempt {
 /// A row of `parked_notes.sql`.
 impl FromRow for OperatorNote {
     fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (run, action, parked_id) = (row.read()?, read_name(row)?, ParkedId::new(row.read()?));
-        #[allow(deprecated)]
         Ok(Self {
-            run,
-            action,
-            parked_id,
-            act: action,
-            letter: parked_id,
+            run: row.read()?,
+            action: read_name(row)?,
+            parked_id: ParkedId::new(row.read()?),
             operator: row.read()?,
             reason: row.read()?,
             noted_at: row.read()?,

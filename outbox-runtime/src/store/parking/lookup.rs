@@ -32,8 +32,6 @@ pub struct Criteria {
     pub cause_id: Option<CauseId>,
     /// Leaves out messages that were parked, or became dead, after this time of the database.
     pub as_of: Option<OffsetDateTime>,
-    /// Whether the messages must be the relay's, or must not.
-    pub is_of_relay: Option<bool>,
 }
 
 /// One branch of `parked_candidates.sql`. It finds all messages that match the criteria, and possibly others.

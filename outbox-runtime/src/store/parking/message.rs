@@ -228,10 +228,6 @@ pub struct ParkedDetails {
     pub first_behind: Vec<ParkedId>,
     /// The last 100 operators' notes about this message, newest first.
     pub notes: Vec<OperatorNote>,
-    #[doc(hidden)]
-    #[deprecated = "use `message`"]
-    #[serde(skip)]
-    pub letter: ParkedMessage,
 }
 
 /// The payload and the metadata that lists leave out. `Debug` prints only the size of the payload.
@@ -318,14 +314,6 @@ pub struct OperatorNote {
     /// When, by the database's clock.
     #[serde(with = "time::serde::rfc3339")]
     pub noted_at: OffsetDateTime,
-    #[doc(hidden)]
-    #[deprecated = "use `action`"]
-    #[serde(skip)]
-    pub act: OperatorAction,
-    #[doc(hidden)]
-    #[deprecated = "use `parked_id`"]
-    #[serde(skip)]
-    pub letter: ParkedId,
 }
 
 #[cfg(test)]

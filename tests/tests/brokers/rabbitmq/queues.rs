@@ -271,41 +271,6 @@ async fn a_long_group_reads_its_queues_of_format_1_if_they_exist() {
     assert_eq!(sequence(&new_reader.next().await.unwrap().unwrap()), 1);
 }
 
-#[tokio::test]
-#[ignore = "needs RabbitMQ"]
-#[allow(deprecated)]
-async fn the_deprecated_options_have_their_effect() {
-    use outbox_runtime::broker::Unroutable;
-
-    let env = BrokerEnv::<RabbitMq>::shared();
-    let url = format!("{}?connection_timeout=60000", env.url);
-    let broker = RabbitMqBroker::new(&url, env.options().deliver_also(["Other"])).unwrap();
-    let broker = broker.unroutable_after(Duration::ZERO);
-    let mut reader = read_all(&broker, &["Happened"]).await;
-    publish(&broker, &[event("Other", "1", 1)]).await;
-    let first = reader.next().await.unwrap().unwrap();
-    assert_eq!(
-        (first.message.metadata.event_type.as_str(), first.attempt),
-        ("Other", 1)
-    );
-    first.nack().await.unwrap();
-    drop(reader);
-    let mut reader = read_all(&broker, &["Happened"]).await;
-    assert!(reader.next().await.unwrap().unwrap().is_redelivered());
-
-    let unread = [event("Unread", "2", 1)];
-    let results = broker
-        .clone()
-        .unroutable(Unroutable::Refuse)
-        .publish(&unread)
-        .await;
-    assert!(
-        !results[0].as_ref().unwrap_err().is_transient(),
-        "{results:?}"
-    );
-    publish(&broker.unroutable(Unroutable::Accept), &unread).await;
-}
-
 mod slow {
     use super::*;
 

@@ -20,8 +20,6 @@ on_each_database!(
     #[ci(all)]
     rows_of_other_writers_are_shown,
     #[ci(all)]
-    a_deprecated_id_of_the_relay_is_the_id_of_its_event,
-    #[ci(all)]
     a_custom_schema_or_prefix_is_used,
 );
 
@@ -374,25 +372,4 @@ async fn a_custom_schema_or_prefix_is_used<DB: TestDatabase>(fixture: Fixture<DB
     let notes = format!("SELECT count(*) FROM {here}outbox_operator_note");
     assert_eq!(fixture.number(&notes).await, 3);
     assert_eq!(snapshot(&fixture).await, before);
-}
-
-#[allow(deprecated)]
-async fn a_deprecated_id_of_the_relay_is_the_id_of_its_event<DB: TestDatabase>(
-    fixture: Fixture<DB>,
-) {
-    use outbox_runtime::dead_letters::{LetterId, Side};
-
-    fill(&fixture, &[Parked::relay(1, "a", "dead")]).await;
-    fixture
-        .run_sql("UPDATE outbox_parked_message SET log_id = 7")
-        .await;
-    let dead_letters = fixture.outbox.dead_letters();
-    let show = async |event| {
-        dead_letters
-            .show(LetterId::new(Side::Relay, event))
-            .await
-            .unwrap()
-    };
-    assert_eq!(show(7).await.unwrap().content.payload, PAYLOAD);
-    assert!(show(1).await.is_none());
 }

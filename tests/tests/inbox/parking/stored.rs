@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use outbox_runtime::Message;
-use outbox_runtime::prelude::*;
-use outbox_runtime::store::{
+use outbox_runtime::__private::store::{
     FailedRetry, LaneRequest, MessageToPark, ParkResult, ParkedFailure, TakeResult,
 };
+use outbox_runtime::Message;
+use outbox_runtime::prelude::*;
 use outbox_tests::{Fixture, TestDatabase, message, on_each_database};
 use sqlx::Connection;
 use time::OffsetDateTime;

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use outbox_runtime::__private::store::{LogContent, LogRead, LogRequest, RelayStore, ShardSet};
 use outbox_runtime::Message;
 use outbox_runtime::broker::PublishError;
 use outbox_runtime::retry::RetryPolicy;
-use outbox_runtime::store::{LogContent, LogRead, LogRequest, RelayStore, ShardSet};
 use outbox_test_support::eventually;
 use outbox_tests::{
     Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_each_database, quick,

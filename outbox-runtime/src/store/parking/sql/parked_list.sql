@@ -3,8 +3,7 @@
 -- on postgres
 -- Optional conditions, or NULL: $2 neither parked nor failed after this time, $5 cause id, $6 event type, $7 aggregate
 -- type, $8 aggregate id, $9 consumer, $10 correlation id, $11 message id, $12 minimum age and $13 maximum age in
--- seconds, $14 part of the last cause, $15 whether it is the relay's. At most 10,000 messages behind each one are
--- counted.
+-- seconds, $14 part of the last cause. At most 10,000 messages behind each one are counted.
 SELECT
     parked.id,
     parked.consumer,
@@ -67,7 +66,6 @@ WHERE parked.id = ANY ($1::bigint[])
     AND ($12::float8 IS NULL OR parked.parked_at <= coalesce($2, statement_timestamp()) - $12 * interval '1 second')
     AND ($13::float8 IS NULL OR parked.parked_at >= statement_timestamp() - $13 * interval '1 second')
     AND ($14::text IS NULL OR strpos(parked.last_cause, $14) > 0)
-    AND ($15::boolean IS NULL OR (parked.consumer IS NULL) = $15)
     AND ($2::timestamptz IS NULL OR parked.parked_at <= $2 AND (parked.state <> 'dead' OR $2 >= (
         SELECT coalesce(max(attempt.failed_at), $2)
         FROM outbox_parked_attempt AS attempt
@@ -80,8 +78,7 @@ LIMIT $3
 -- on sqlite
 -- Optional conditions, or NULL: ?2 neither parked nor failed after this time, ?5 cause id, ?6 event type, ?7 aggregate
 -- type, ?8 aggregate id, ?9 consumer, ?10 correlation id, ?11 message id, ?12 minimum age and ?13 maximum age in
--- milliseconds, ?14 part of the last cause, ?15 whether it is the relay's. At most 10,000 messages behind each one are
--- counted.
+-- milliseconds, ?14 part of the last cause. At most 10,000 messages behind each one are counted.
 SELECT
     parked.id,
     parked.consumer,
@@ -141,7 +138,6 @@ WHERE parked.id IN (SELECT value FROM json_each(?1))
     AND (?12 IS NULL OR parked.parked_at <= coalesce(?2, CAST(unixepoch('subsec') * 1000 AS INTEGER)) - ?12)
     AND (?13 IS NULL OR parked.parked_at >= CAST(unixepoch('subsec') * 1000 AS INTEGER) - ?13)
     AND (?14 IS NULL OR instr(parked.last_cause, ?14) > 0)
-    AND (?15 IS NULL OR (parked.consumer IS NULL) = ?15)
     AND (?2 IS NULL OR parked.parked_at <= ?2 AND (parked.state <> 'dead' OR ?2 >= (
         SELECT coalesce(max(attempt.failed_at), ?2)
         FROM outbox_parked_attempt AS attempt
@@ -154,8 +150,7 @@ LIMIT ?3
 -- on mysql
 -- Optional conditions, or NULL: ?2 neither parked nor failed after this time, ?5 cause id, ?6 event type, ?7 aggregate
 -- type, ?8 aggregate id, ?9 consumer, ?10 correlation id, ?11 message id, ?12 minimum age and ?13 maximum age in
--- milliseconds, ?14 part of the last cause, ?15 whether it is the relay's. At most 10,000 messages behind each one are
--- counted.
+-- milliseconds, ?14 part of the last cause. At most 10,000 messages behind each one are counted.
 SELECT
     parked.id,
     parked.consumer,
@@ -213,7 +208,6 @@ WHERE parked.id IN (?1)
     AND (?12 IS NULL OR parked.parked_at <= coalesce(?2, utc_timestamp(6)) - INTERVAL ?12 * 1000 MICROSECOND)
     AND (?13 IS NULL OR parked.parked_at >= utc_timestamp(6) - INTERVAL ?13 * 1000 MICROSECOND)
     AND (?14 IS NULL OR instr(parked.last_cause, ?14) > 0)
-    AND (?15 IS NULL OR (parked.consumer IS NULL) = ?15)
     AND (?2 IS NULL OR parked.parked_at <= ?2 AND (parked.state <> 'dead' OR ?2 >= (
         SELECT coalesce(max(attempt.failed_at), ?2)
         FROM outbox_parked_attempt AS attempt

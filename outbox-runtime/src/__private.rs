@@ -74,18 +74,14 @@ pub use crate::store::{
 pub use crate::unit_of_work::UnitOfWork;
 pub use sqlx::error::BoxDynError;
 
-#[allow(deprecated)]
-pub use self::call::{AnswerCodec, CALL_IS_NOT_SKIPPED, CallFor, Returns, StorableAnswer};
+pub use self::call::{AnswerCodec, CallFor, Returns, StorableAnswer};
 pub use self::column_types::{NotStorable, Storable, TypesOn};
 pub use self::columns::{
     AsColumn, ColumnValue, Columns, JsonValue, add_embedded, add_json, add_value, check_column,
     has_child_rows, key_values, unknown_discriminant, unknown_label,
 };
 pub use self::databases::{MaybeMySql, MaybePostgres, MaybeSqlite};
-#[allow(deprecated)]
-pub use self::decode::{
-    ATTRIBUTE_ON_VARIANT, RaisedBy, UpcastFrom, has_name, open, open_all, upcast,
-};
+pub use self::decode::{RaisedBy, UpcastFrom, has_name, open, open_all, upcast};
 pub use self::failure::{HandlerFailure, KindKnown, KindOf, KindUnknown, failed};
 #[allow(deprecated)]
 pub use self::fields::{

@@ -27,13 +27,13 @@ pub(crate) fn domain_event(arguments: TokenStream, tokens: TokenStream) -> Token
     if attribute.is_transparent {
         return transparent::generate(item, &attribute.runtime, diagnostics);
     }
-    let warning = stored_enum::warn_of_attribute(&item, &attribute.runtime);
+    stored_enum::check_variants(&item, &diagnostics);
     let derives = attribute.derives(&item);
     fields::check(&mut item, derives.adds_both(), &diagnostics);
     let derives = derives.attributes(&attribute.runtime);
     let model = validate::validate(&item, &attribute, &diagnostics);
     output::assemble(
-        quote!(#derives #item #warning),
+        quote!(#derives #item),
         model,
         diagnostics,
         |event| expand::expand(event, &item, &attribute.runtime),

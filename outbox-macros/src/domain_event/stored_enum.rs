@@ -1,25 +1,27 @@
-//! Warnings about an enum that is stored as one event, but looks as if each variant were an event of its own.
+//! Checks of an enum that is stored as one event, but looks as if each variant were an event of its own.
 
 use proc_macro2::TokenStream;
-use quote::{ToTokens, quote, quote_spanned};
-use syn::spanned::Spanned;
+use quote::{ToTokens, quote};
 use syn::{Attribute, Item, Type};
 
-use crate::item::error_span;
+use crate::diagnostics::Diagnostics;
 use crate::item::function::{contains_word, inner_type};
 use crate::output::register;
 use crate::runtime_path::RuntimePath;
 
 use super::transparent::attribute_on_variant;
 
-/// It is not an error, because released programs can have such an attribute.
-pub(super) fn warn_of_attribute(item: &Item, runtime: &RuntimePath) -> Option<TokenStream> {
-    let Item::Enum(item) = item else {
-        return None;
-    };
-    let span = error_span(attribute_on_variant(item)?.path().span());
-    let runtime = runtime.at(span);
-    Some(quote_spanned!(span=> const _: () = #runtime::ATTRIBUTE_ON_VARIANT;))
+/// Reports `#[domain_event]` on a variant.
+pub(super) fn check_variants(item: &Item, diagnostics: &Diagnostics) {
+    if let Item::Enum(item) = item
+        && let Some(attribute) = attribute_on_variant(item)
+    {
+        diagnostics.error(
+            attribute,
+            "a variant has no name or version of its own, because the enum is stored as one event; remove this \
+             attribute. For an event in each variant, wrap structs in an enum with `#[domain_event(transparent)]`",
+        );
+    }
 }
 
 /// Registers the events in the variants' fields, so that the start can warn about their handlers. Only rustc knows

@@ -48,9 +48,14 @@ pub(crate) fn empty_handler(
     if let Some(other) = attribute.after.replace(call.clone().into()) {
         diagnostics.error(other, "this handler follows its own call; remove `after`");
     }
-    if attribute.check.is_none()
-        && let Some(grouped) = attribute.grouped.take()
-    {
+    if let Some(check) = attribute.check.take() {
+        let message = format!(
+            "`{}` can't be combined with an external call, because the call is made before a message is skipped; move \
+             it to a handler that raises an event, and make the call for that event",
+            check.key
+        );
+        diagnostics.error(&check.key, message);
+    } else if let Some(grouped) = attribute.grouped.take() {
         diagnostics.error(grouped, "an external call is made for one message at a time; remove `grouped`, and set the call's `concurrency` for parallel calls");
     }
     if std::mem::take(&mut attribute.is_key_missing) {
@@ -69,15 +74,9 @@ pub(crate) fn empty_handler(
             ::core::result::Result::Ok(())
         }
     };
-    // Not an error, because released programs can have it.
-    let warning = attribute.check.as_ref().map(|check| {
-        let span = crate::item::error_span(check.key.span());
-        let runtime = runtime.at(span);
-        quote::quote_spanned!(span=> const _: () = #runtime::CALL_IS_NOT_SKIPPED;)
-    });
     (attribute.runtime, attribute.is_empty) = (runtime, true);
     let handler = generate(function, &attribute, diagnostics);
-    quote!(const _: () = { #warning #handler };)
+    quote!(const _: () = { #handler };)
 }
 
 fn generate(mut item: Item, attribute: &HandlerAttribute, diagnostics: Diagnostics) -> TokenStream {

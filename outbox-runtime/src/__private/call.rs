@@ -95,7 +95,3 @@ impl<T> AnswerCodec<T> {
             })
     }
 }
-
-/// Its use is the warning about `sequence` or `expires_after` in the `handler(..)` of a call.
-#[deprecated = "this does not prevent the call, which is made before a message is skipped; move the argument to a handler that raises an event, and make the call for that event"]
-pub const CALL_IS_NOT_SKIPPED: () = ();

@@ -46,10 +46,6 @@ pub trait UpcastFrom<Old>: From<Old> {}
 #[diagnostic::do_not_recommend]
 impl<Old, E: From<Old>> UpcastFrom<Old> for E {}
 
-/// Its use is the warning about `#[domain_event]` on a variant of an enum that is stored as one event.
-#[deprecated = "this attribute has no effect, because the enum is stored as one event; remove it. For an event in each variant, wrap structs in an enum with `#[domain_event(transparent)]`"]
-pub const ATTRIBUTE_ON_VARIANT: () = ();
-
 /// Whether `names` contains `name`, at compile time.
 pub const fn has_name(mut names: &[&str], name: &str) -> bool {
     while let [first, rest @ ..] = names {

@@ -33,11 +33,6 @@ macro_rules! items {
         #[derive(sqlx::FromRow)]
         struct Renamed { id: i64, #[sqlx(rename = "sum")] total: i64, #[sqlx(skip)] root: AggregateRoot }
 
-        $(#[$above])*
-        #[external_call(name = "code", on_unknown = repeat, handler(key = "{message_id}", expires_after = "10m"))]
-        $(#[$below])*
-        async fn mail(_: &CodeRequested, _: &Call) -> Result<(), CallError> { Ok(()) }
-
         $(#[$above])* #[domain_event(version = 1)] $(#[$below])*
         #[deprecated]
         struct Retired {}
@@ -51,9 +46,6 @@ macro_rules! items {
         }
     };
 }
-
-#[domain_event(version = 1)]
-struct CodeRequested {}
 
 mod above {
     items!(#[allow(deprecated)] |);

@@ -1,5 +1,3 @@
-#![deny(deprecated)]
-
 use outbox_runtime::prelude::*;
 
 #[domain_event(version = 1)]

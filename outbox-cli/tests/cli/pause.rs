@@ -13,7 +13,7 @@ use crate::command::{CONFIRMED, assert_fields, outbox, outbox_with_input};
 
 on_each_database!(
     a_pause_is_shown_until_the_consumer_is_resumed,
-    a_pause_that_an_instance_ignores_is_no_success
+    a_pause_that_an_instance_does_not_confirm_is_no_success
 );
 
 #[domain_event(version = 1)]
@@ -53,10 +53,7 @@ async fn a_pause_is_shown_until_the_consumer_is_resumed<DB: TestDatabase>(fixtur
         &done,
         "changed consumer dry_run instances paused waiting warnings",
     );
-    assert_fields(
-        &done["paused"],
-        "ignored_by operator reason since unconfirmed",
-    );
+    assert_fields(&done["paused"], "operator reason since unconfirmed");
     // The former name is the same consumer.
     eventually!({
         let again = run("consumers pause stickers --yes --reason again").await;
@@ -108,7 +105,9 @@ async fn a_pause_is_shown_until_the_consumer_is_resumed<DB: TestDatabase>(fixtur
     app.shutdown().await.unwrap();
 }
 
-async fn a_pause_that_an_instance_ignores_is_no_success<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn a_pause_that_an_instance_does_not_confirm_is_no_success<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
     fixture
         .add_lease("consumer", Duration::from_secs(3600))
         .await;
@@ -120,7 +119,7 @@ async fn a_pause_that_an_instance_ignores_is_no_success<DB: TestDatabase>(fixtur
     let register = format!(
         "INSERT INTO inbox_group (consumer_group) VALUES ('shop');
          INSERT INTO inbox_consumer (consumer, event_type, oldest_version, newest_version) VALUES ('{}', 'Paid', 1, 1);
-         UPDATE outbox_lease SET process = 'old:7', handlers = '{handlers}'",
+         UPDATE outbox_lease SET process = 'stuck:7', handlers = '{handlers}'",
         name.replace('\'', "''")
     );
     fixture.run_sql(&register).await;
@@ -130,12 +129,12 @@ async fn a_pause_that_an_instance_ignores_is_no_success<DB: TestDatabase>(fixtur
     let (operator, reason) = (text(200), text(2_000));
     let pause = format!("consumers pause {name} --yes --by {operator} --reason {reason}");
     let output = outbox(&fixture.url, &pause).await;
-    output.check(1, &["WARNING: an older release", "old:7"]);
+    output.check(1, &["WARNING: not confirmed by stuck:7"]);
     assert!(!output.stdout.contains("Done"), "{output:?}");
     let status = outbox(&fixture.url, "status --json").await.json();
     let status = &status["databases"][0];
     assert_eq!(status["consumers"][0]["paused"]["reason"], *reason);
     let text = |field: &str| status["findings"][0][field].as_str().unwrap();
-    assert!(text("problem").ends_with("stop or upgrade old:7"));
+    assert!(text("problem").contains("not confirmed by stuck:7"));
     assert!(text("remedy").contains(r"resume 'it'\''sxx"));
 }

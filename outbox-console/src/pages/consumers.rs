@@ -116,7 +116,6 @@ fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Html; 7] {
                 (badge(Tone::Warn, "paused"))
                 small { "by " (pause.operator) " at " (time(pause.since)) ": " (pause.reason) }
                 @if !pause.unconfirmed.is_empty() { small { strong { "Not yet stopped in " (pause.unconfirmed.join(", ")) } } }
-                @if !pause.ignored_by.is_empty() { small { strong { "An older release ignores it in " (pause.ignored_by.join(", ")) } } }
             } @else if let Some(state) = status.state() {
                 (badge(tone(state), state.as_str()))
             }

@@ -18,8 +18,7 @@ impl KeyStore {
     /// the lost erasures first**: a subject that is erased in this store gets no key back, and its lost keys count as
     /// erased. No key of this store is changed.
     ///
-    /// If a subject has got another key since the loss, both decrypt, and an erasure destroys both. Releases before
-    /// 0.1.10 would destroy only one, so they refuse such a store at startup.
+    /// If a subject has got another key since the loss, both decrypt, and an erasure destroys both.
     ///
     /// # Errors
     /// [`DamagedKey`](PersonalDataError::DamagedKey) after all other keys were added. The errors of both stores.

@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde::Serialize;
 use tokio::time::{Instant, timeout};
 
-use super::inspect::{Pause, ignored_warning, older_releases};
+use super::inspect::Pause;
 use super::mode::Mode;
 use super::note::Note;
 use crate::saga::messages::TIMEOUT_EVENT;
@@ -220,12 +220,11 @@ impl Service {
         let paused = row.map(|row| Pause::new(row, &instances));
         let warnings = match action {
             Action::Pause => {
-                let mut warnings = match &paused {
-                    Some(pause) => pause.warnings(),
-                    None => Vec::from_iter(ignored_warning(&older_releases(&instances))),
-                };
-                warnings.extend(saga_warning(&list, stored));
-                warnings
+                let unconfirmed = paused.as_ref().and_then(Pause::warning);
+                unconfirmed
+                    .into_iter()
+                    .chain(saga_warning(&list, stored))
+                    .collect()
             }
             Action::Resume if !has_handlers(&list, stored) => {
                 vec![

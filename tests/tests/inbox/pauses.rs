@@ -30,8 +30,6 @@ on_each_database!(
     #[ci(all)]
     a_running_call_delays_the_confirmation_and_no_other_one_starts,
     #[ci(all)]
-    an_older_release_is_named,
-    #[ci(all)]
     a_paused_consumer_ends_only_by_an_operator,
 );
 
@@ -256,35 +254,6 @@ async fn register<DB: TestDatabase>(fixture: &Fixture<DB>, consumers: &'static [
         .wait_for("SELECT count(*) FROM outbox_lease", 1)
         .await;
     running.stop().await.unwrap();
-}
-
-async fn an_older_release_is_named<DB: TestDatabase>(fixture: Fixture<DB>) {
-    register(&fixture, &[CREDIT, BONUS]).await;
-    // Such an instance follows the list of consumers, and has only its handlers in its lease.
-    fixture
-        .add_lease("consumer", Duration::from_secs(3600))
-        .await;
-    let ids = match DB::NAME {
-        "SQLite" => "json_group_array(id)",
-        "MySQL" => "json_arrayagg(id)",
-        _ => "array_agg(id)",
-    };
-    let lease = format!(
-        "UPDATE outbox_lease SET process = 'old:7', consumer_list = 99, \
-         handlers = (SELECT {ids} FROM inbox_consumer WHERE consumer = '{CREDIT}')"
-    );
-    fixture.run_sql(&lease).await;
-    for mode in [Mode::DryRun, apply()] {
-        let report = fixture.outbox.pause_consumer(CREDIT, mode).await.unwrap();
-        assert_eq!(report.warnings.len(), 1);
-        assert!(report.warnings[0].ends_with("stop or upgrade old:7"));
-    }
-    let paused = status(&fixture, CREDIT).await.paused.unwrap();
-    assert!(!paused.is_confirmed());
-    assert_eq!(paused.ignored_by, ["old:7"]);
-    assert_eq!(pause(&fixture, BONUS).await.instances, 0);
-    fixture.end_leases().await;
-    assert!(!pause(&fixture, CREDIT).await.changed);
 }
 
 async fn a_paused_consumer_ends_only_by_an_operator<DB: TestDatabase>(fixture: Fixture<DB>) {

@@ -76,7 +76,7 @@ async fn waiting_duplicates_leave_connections_for_other_requests() {
     assert_eq!(answers.unwrap(), [-1; 20]);
 }
 
-/// Older releases claim a key without the advisory lock.
+/// Retention writes a row without the advisory lock.
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn a_row_that_is_written_without_the_lock_is_awaited_with_a_limit() {

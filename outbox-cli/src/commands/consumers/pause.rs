@@ -9,7 +9,7 @@ use crate::session::Session;
 
 pub(super) const EXIT_CODES: &str = "Exit codes:
   0  the consumer has stopped in all running instances
-  1  the pause is stored, but an instance has not confirmed it within 10 s, or runs an older release; repeat the command to wait again
+  1  the pause is stored, but an instance has not confirmed it within 10 s; repeat the command to wait again
   2  the consumer is unknown or has ended, or the database fails";
 
 #[derive(clap::Args)]

@@ -2,8 +2,7 @@
 //!
 //! A subscription repeats the events above the group's position, and a handler that was added later has no keys for
 //! them. Usually that is harmless, because it gets all of them in order (`subscription/registration.rs`). But its
-//! consumer can be ahead in two cases: it had handlers for other events before, or an instance of version 0.1.23 or
-//! older has given it the next events without a new subscription. The old event would then overwrite newer state.
+//! consumer can be ahead if it had handlers for other events before. The old event would then overwrite newer state.
 //!
 //! Skipping all events that are older than the handler would lose those that wait at a deployment. And the inbox does not
 //! store aggregates. So one statement joins it with the outbox, which works only for a service that reads its own outbox

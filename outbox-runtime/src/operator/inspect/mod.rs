@@ -38,7 +38,6 @@ pub use job_queues::JobQueue;
 pub use jobs::RateQueue;
 pub use known_names::{KnownNames, NameKind};
 pub use pause::Pause;
-pub(super) use pause::{ignored_warning, older_releases};
 pub use readers::ReaderStatus;
 pub(super) use services::Jobs;
 pub use services::{

@@ -265,7 +265,7 @@ impl Status {
         let mut parts = vec![format!(
             "{name} is paused by {operator} ({reason}), and {waiting} message(s) wait"
         )];
-        parts.extend(pause.warnings());
+        parts.extend(pause.warning());
         let options = format!("--reason TEXT {}", option("--service", &self.service));
         let remedy = command("consumers resume", &[name], &options);
         Some(Finding::warning(

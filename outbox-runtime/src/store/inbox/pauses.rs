@@ -5,7 +5,7 @@ use time::OffsetDateTime;
 use crate::store::marks::ConsumerMark;
 use crate::store::{NoteRow, Session, SqlResult, Store, own_lane};
 
-/// Among the handlers in a lease, it marks a release that follows pauses. No row has this id.
+/// Among the handlers in a lease, it tells version 0.1.28 that the instance follows pauses. No row has this id.
 pub(crate) const FOLLOWS_PAUSES: i64 = 0;
 
 /// The pause of a consumer.
@@ -23,8 +23,8 @@ pub struct PauseRow {
     pub reason: String,
 }
 
-/// An instance with a consumer: its process, whether its release follows pauses, and whether it has confirmed one.
-pub(crate) type PauseInstance = (String, bool, bool);
+/// An instance with a consumer: its process, and whether it has confirmed the pause.
+pub(crate) type PauseInstance = (String, bool);
 
 /// Pauses. A transaction that adds or ends one begins with [`change_list`](Self::change_list).
 impl Store {
@@ -70,12 +70,7 @@ impl Store {
         consumer: &str,
         pause: Option<i64>,
     ) -> SqlResult<Vec<PauseInstance>> {
-        let query = self
-            .sql
-            .pause_instances
-            .bind(consumer)
-            .bind(FOLLOWS_PAUSES)
-            .bind(pause);
+        let query = self.sql.pause_instances.bind(consumer).bind(pause);
         query.all(connection).await
     }
 }

@@ -1,6 +1,6 @@
 //! The positions of single consumers, while some of a group have a backlog.
 //!
-//! A partition stores one position for the group, which retention, the relay and older releases rely on. It must stay with
+//! A partition stores one position for the group, which retention and the relay rely on. It must stay with
 //! the slowest consumer. If that were all, each restart would repeat the whole backlog for the consumers that have passed it.
 //! So the column `ahead` has their positions as JSON. `database_broker/separation.rs` decides who is behind.
 

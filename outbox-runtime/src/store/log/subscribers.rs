@@ -43,7 +43,7 @@ pub(crate) struct RelayRow {
     pub(crate) owner: Uuid,
     /// Whether it acquires its share of the shards.
     pub(crate) takes_shards: bool,
-    /// The ids of the [`SubscriberRow`]s that it serves. `None` with another broker, and before version 0.1.4.
+    /// The ids of the [`SubscriberRow`]s that it serves. `None` with another broker.
     pub(crate) serves: Option<BTreeSet<i64>>,
 }
 

@@ -73,7 +73,7 @@ impl<DB: Backend> Outbox<DB> {
             },
             false => self.inner.begin_write().await?,
         };
-        // It waits if the row is written without the advisory lock, as retention and older releases do.
+        // It waits if the row is written without the advisory lock, as retention does.
         let reserving = store.reserve_request(transaction.connection(), request);
         let Ok(is_new) = timeout_at(deadline.max(Instant::now()) + GRACE, reserving).await else {
             return Ok(None);

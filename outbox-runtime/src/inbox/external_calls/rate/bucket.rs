@@ -6,8 +6,7 @@
 /// How late a message can be for its turn, without a loss of throughput.
 const TOLERANCE: i64 = 250_000;
 
-/// Maximum time for which a provider's `Retry-After` holds back all messages of a call. Versions 0.1.21 to 0.1.23 pause
-/// the bucket for that whole time.
+/// Maximum time for which a provider's `Retry-After` holds back all messages of a call.
 pub(super) const MAX_HOLD: i64 = 300_000_000;
 
 pub(super) struct Bucket {

@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn a_relay_without_groups_leaves_the_events_to_an_older_release() {
+    fn a_relay_without_groups_leaves_the_events_to_one_with_another_broker() {
         assert_eq!(
             plan(0, &[None]),
             Plan {

@@ -1,8 +1,8 @@
--- Returns the running instances that have a handler of the consumer $1: the process, whether its lease has the mark $2
--- of releases that follow pauses, and whether it has the id $3 of the pause.
+-- Returns the running instances that have a handler of the consumer $1: the process, and whether its lease has the id
+-- $2 of the pause.
 
 -- on postgres
-SELECT lease.process, $2::bigint = ANY (lease.handlers), coalesce($3::bigint = ANY (lease.handlers), false)
+SELECT lease.process, coalesce($2::bigint = ANY (lease.handlers), false)
 FROM outbox_lease AS lease
 WHERE lease.role = 'consumer'
     AND lease.ends_at > clock_timestamp()
@@ -10,10 +10,7 @@ WHERE lease.role = 'consumer'
 ORDER BY lease.process, lease.owner
 
 -- on sqlite
-SELECT
-    lease.process,
-    EXISTS (SELECT 1 FROM json_each(lease.handlers) AS own WHERE own.value = ?2),
-    EXISTS (SELECT 1 FROM json_each(lease.handlers) AS own WHERE own.value = ?3)
+SELECT lease.process, EXISTS (SELECT 1 FROM json_each(lease.handlers) AS own WHERE own.value = ?2)
 FROM outbox_lease AS lease
 WHERE lease.role = 'consumer'
     AND lease.ends_at > CAST(unixepoch('subsec') * 1000 AS INTEGER)
@@ -26,8 +23,7 @@ WHERE lease.role = 'consumer'
 ORDER BY lease.process, lease.owner
 
 -- on mysql
-SELECT lease.process, json_contains(lease.handlers, concat(?2)),
-    coalesce(json_contains(lease.handlers, concat(?3)), false)
+SELECT lease.process, coalesce(json_contains(lease.handlers, concat(?2)), false)
 FROM outbox_lease AS lease
 WHERE lease.role = 'consumer' AND lease.ends_at > utc_timestamp(6)
     AND EXISTS (SELECT 1 FROM inbox_consumer AS own WHERE own.consumer = ?1

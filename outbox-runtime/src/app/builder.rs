@@ -191,7 +191,7 @@ impl<DB: Backend> App<DB> {
     /// Sets the options of the consumers.
     #[must_use]
     pub fn consumer_options(mut self, options: ConsumerOptions) -> Self {
-        self.setup.consumer_options = options.within_limits();
+        self.setup.consumer_options = options;
         self
     }
 

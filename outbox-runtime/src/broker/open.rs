@@ -28,6 +28,7 @@ use super::{Broker, DatabaseBroker, InProcessBroker};
 /// # Errors
 /// [`ConfigError`] for an invalid URL or option, and if the broker's feature is not enabled.
 pub fn open(url: &str, options: BrokerOptions) -> Result<Arc<dyn Broker>, ConfigError> {
+    options.check()?;
     let (scheme, rest) = url.trim().split_once("://").unwrap_or_default();
     match scheme {
         "database" => Ok(Arc::new(DatabaseBroker::for_outboxes(

@@ -8,18 +8,18 @@ use super::cloud_events::ContentMode;
 use super::error::ConfigError;
 use super::foreign::ForeignTopic;
 use super::topics::Topics;
-use crate::error::options_error::{self, clamp};
+use crate::error::options_error::{self, OptionsError};
 
 const PARTITIONS: NonZeroU16 = NonZeroU16::MIN.saturating_add(15);
 const CONFIRM_WITHIN: Duration = Duration::from_secs(4);
-const SHORTEST_CONFIRM: Duration = Duration::from_millis(10);
-const LONGEST_CONFIRM: Duration = Duration::from_hours(24);
+const CONFIRM_TIMEOUTS: RangeInclusive<Duration> =
+    Duration::from_millis(10)..=Duration::from_hours(24);
 const PREFETCH: usize = 256;
 const MAX_PREFETCH: usize = 10_000;
 
 /// The options that the adapters of all brokers have in common.
 ///
-/// A number that is out of range is replaced by the nearest valid one, with a warning.
+/// If a number is out of range, creating the adapter fails with a [`ConfigError`].
 ///
 /// ```
 /// use std::time::Duration;
@@ -108,11 +108,7 @@ impl BrokerOptions {
     /// One call may take twice as long, so keep it below half of the relay's publish timeout (10 s).
     /// Default: 4 s. Range: 10 ms to 24 h.
     pub fn confirm_within(mut self, timeout: Duration) -> Self {
-        self.confirm_within = clamp(
-            "confirm_within",
-            timeout,
-            SHORTEST_CONFIRM..=LONGEST_CONFIRM,
-        );
+        self.confirm_within = timeout;
         self
     }
 
@@ -120,7 +116,7 @@ impl BrokerOptions {
     ///
     /// Default: 256. Range: 1 to 10,000.
     pub fn prefetch(mut self, messages: usize) -> Self {
-        self.prefetch = clamp("prefetch", messages, 1..=MAX_PREFETCH);
+        self.prefetch = messages;
         self
     }
 
@@ -167,6 +163,16 @@ impl BrokerOptions {
     pub fn declare(mut self, declare: bool) -> Self {
         self.declare = declare;
         self
+    }
+
+    /// Checks the numbers. The error names all invalid ones.
+    pub(super) fn check(&self) -> Result<(), ConfigError> {
+        let checks = [
+            options_error::check_range("confirm_within", self.confirm_within, CONFIRM_TIMEOUTS),
+            options_error::check_range("prefetch", self.prefetch, 1..=MAX_PREFETCH),
+        ];
+        OptionsError::from_checks("broker", checks)
+            .map_err(|error| ConfigError::new(error.to_string()))
     }
 
     /// Maximum time after the start of a call at which another message may be sent. The call then
@@ -233,11 +239,33 @@ mod tests {
     }
 
     #[test]
-    fn numbers_out_of_range_are_replaced() {
-        let options = BrokerOptions::new().prefetch(0);
-        assert_eq!(options.prefetch, 1);
-        let options = options.confirm_within(Duration::MAX);
-        assert_eq!(options.confirm_within, LONGEST_CONFIRM);
+    fn each_adapter_refuses_numbers_out_of_range() {
+        use crate::broker;
+
+        let options = || {
+            BrokerOptions::new()
+                .prefetch(0)
+                .confirm_within(Duration::ZERO)
+        };
+        let errors = [
+            broker::open("database://", options()).err(),
+            broker::open("in-process://", options()).err(),
+            #[cfg(feature = "nats")]
+            broker::NatsBroker::new("nats://localhost", options()).err(),
+            #[cfg(feature = "kafka")]
+            broker::KafkaBroker::new("kafka://localhost", options()).err(),
+            #[cfg(feature = "rabbitmq")]
+            broker::RabbitMqBroker::new("amqp://localhost", options()).err(),
+            #[cfg(feature = "redis")]
+            broker::RedisBroker::new("redis://localhost", options()).err(),
+        ];
+        for error in errors {
+            assert_eq!(
+                error.unwrap().to_string(),
+                "invalid broker options: `confirm_within` must be between 10ms and 86400s, got 0ns; \
+                 `prefetch` must be between 1 and 10000, got 0"
+            );
+        }
     }
 
     #[test]

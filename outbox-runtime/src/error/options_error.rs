@@ -56,16 +56,3 @@ pub(crate) fn check_range<T: PartialOrd + fmt::Debug>(
     (!range.contains(&value))
         .then(|| format!("`{option}` must be between {min:?} and {max:?}, got {value:?}"))
 }
-
-/// Returns the value in `range` that is nearest to `value`, and logs a warning if it differs.
-pub(crate) fn clamp<T: Ord + Copy + fmt::Debug>(
-    option: &str,
-    value: T,
-    range: RangeInclusive<T>,
-) -> T {
-    let valid = value.clamp(*range.start(), *range.end());
-    if valid != value {
-        tracing::warn!("`{option}` is out of range, got {value:?}; using {valid:?}");
-    }
-    valid
-}

@@ -94,7 +94,7 @@ impl<DB: Backend> Consumer<DB> {
     /// Sets the options.
     #[must_use]
     pub fn with_options(mut self, options: ConsumerOptions) -> Self {
-        self.part.options = options.within_limits();
+        self.part.options = options;
         self
     }
 

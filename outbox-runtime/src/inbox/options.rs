@@ -3,7 +3,7 @@ use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use crate::coordination::lease::LEASE_DURATIONS;
-use crate::error::options_error::{OptionsError, check_min, check_range, clamp};
+use crate::error::options_error::{OptionsError, check_min, check_range};
 use crate::fault::Timers;
 use crate::policy::backoff::Backoff;
 use crate::policy::retry::RetryPolicy;
@@ -283,8 +283,7 @@ impl ConsumerOptions {
         self
     }
 
-    /// Checks the options. A consumer or an app replaces a number that is out of range by the nearest valid one, and
-    /// logs a warning.
+    /// Checks the options. An app with invalid ones does not start.
     ///
     /// # Errors
     /// [`OptionsError`] with all invalid options.
@@ -303,25 +302,6 @@ impl ConsumerOptions {
             check_range("lease", self.lease, LEASE_DURATIONS),
         ];
         OptionsError::from_checks("consumer", checks)
-    }
-
-    /// Replaces each number that is out of range by the nearest valid one, with a warning.
-    pub(crate) fn within_limits(self) -> Self {
-        let count = |option, value| clamp(option, value, 1..=usize::MAX);
-        let time = |option, value| clamp(option, value, MIN_TIME..=Duration::MAX);
-        let bytes = MIN_PREFETCH_BYTES..=usize::MAX;
-        Self {
-            concurrency: self.concurrency.map(|value| count("concurrency", value)),
-            batch: self.batch.map(|value| count("batch", value)),
-            prefetch: count("prefetch", self.prefetch),
-            prefetch_bytes: clamp("prefetch_bytes", self.prefetch_bytes, bytes),
-            poll_interval: time("poll_interval", self.poll_interval),
-            broker_timeout: time("broker_timeout", self.broker_timeout),
-            loop_threshold: clamp("loop_threshold", self.loop_threshold, MIN_ROUNDS..=u32::MAX),
-            max_timeout_delay: clamp("max_timeout_delay", self.max_timeout_delay, TIMEOUT_DELAYS),
-            lease: clamp("lease", self.lease, LEASE_DURATIONS),
-            ..self
-        }
     }
 
     /// For tests: an open circuit closes within milliseconds. The delays of retries stay the same.
@@ -408,7 +388,6 @@ mod tests {
              least 1024, got 1023; `poll_interval` must be at least 1ms, got 0ns; `broker_timeout` must be at \
              least 1ms, got 0ns; `lease` must be between 300ms and 86400s, got 299ms"
         );
-        assert_eq!(options.group("a").within_limits().check(), Ok(()));
         let options = ConsumerOptions::new().lease(*LEASE_DURATIONS.end() + MIN_TIME);
         assert!(options.check().is_err());
     }

@@ -74,6 +74,9 @@ impl ConsumerPart {
     #[inline(never)]
     pub(crate) fn run(&self, stop: CancellationToken) -> BoxFuture<'_, Result<(), ConsumerError>> {
         Box::pin(async {
+            self.options
+                .check()
+                .map_err(|error| ConsumerError::Startup(vec![Problem::new(error.to_string())]))?;
             tokio::select! {
                 result = self.run_unwatched(stop) => result,
                 () = self.typed.untyped().watch_connections_later(self.options.lease / 6) => Ok(()),
@@ -83,9 +86,6 @@ impl ConsumerPart {
     }
 
     async fn run_unwatched(&self, stop: CancellationToken) -> Result<(), ConsumerError> {
-        self.options
-            .check()
-            .map_err(|error| ConsumerError::Startup(vec![Problem::new(error.to_string())]))?;
         let group = self.options.group_of(self.typed.untyped().name());
         let handlers = Handlers::collect(&*self.typed, group, &self.selection, &self.states)
             .map_err(ConsumerError::Startup)?;

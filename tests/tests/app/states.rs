@@ -11,7 +11,8 @@ use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 on_each_database!(
     a_configured_timeout_causes_one_call,
-    each_missing_state_is_reported_once
+    each_missing_state_is_reported_once,
+    an_app_with_an_invalid_consumer_option_does_not_start
 );
 
 const HOUR: Duration = Duration::from_secs(3_600);
@@ -144,4 +145,21 @@ fn a_test_without_a_state_names_it() {
     SagaTest::<Loan>::new()
         .app_state(HOUR)
         .deliver(Lent { id: 1 });
+}
+
+async fn an_app_with_an_invalid_consumer_option_does_not_start<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let options = outbox_runtime::inbox::ConsumerOptions::new().concurrency(0);
+    let app = App::new(fixture.outbox.clone())
+        .database_broker()
+        .select_consumers(|_| false);
+    let Err(AppError::Startup(problems)) = app.consumer_options(options).start().await else {
+        panic!("the app has started");
+    };
+    let expected = "invalid consumer options: `concurrency` must be at least 1, got 0";
+    assert!(
+        problems.iter().any(|problem| problem.message() == expected),
+        "{problems:?}"
+    );
 }

@@ -158,18 +158,11 @@ fn the_page_has_the_ranges_of_the_code() {
     check_ranges("ConsumerOptions", &error);
     let retention = Retention::new().chunk(0);
     check_ranges("Retention", &retention.check().unwrap_err().to_string());
-    let lowest = BrokerOptions::new()
+    let broker = BrokerOptions::new()
         .prefetch(0)
         .confirm_within(Duration::ZERO);
-    let highest = BrokerOptions::new()
-        .prefetch(usize::MAX)
-        .confirm_within(Duration::MAX);
-    let code = [lowest, highest].map(|options| format!("{options:#?}"));
-    for option in ["prefetch", "confirm_within"] {
-        let [lowest, highest] = code.each_ref().map(|code| value_of(code, option));
-        check_ranges(
-            "BrokerOptions",
-            &format!("`{option}` {lowest} {highest}, got"),
-        );
-    }
+    let error = outbox_runtime::broker::open("in-process://", broker)
+        .err()
+        .unwrap();
+    check_ranges("BrokerOptions", &error.to_string());
 }

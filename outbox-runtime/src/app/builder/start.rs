@@ -135,7 +135,7 @@ impl Setup {
         let consumer = self.subscriber.filter(|_| self.with_consumers).map(|from| {
             let mut consumer = ConsumerPart::new(self.typed, from);
             let options = self.consumer_options.shutdown_deadline(grace);
-            (consumer.options, consumer.health) = (options.within_limits(), self.health.clone());
+            (consumer.options, consumer.health) = (options, self.health.clone());
             (consumer.states, consumer.selection) = (Arc::new(self.states), self.selection);
             consumer.is_part_of_app = true;
             consumer

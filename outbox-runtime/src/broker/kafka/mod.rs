@@ -140,6 +140,7 @@ impl KafkaBroker {
     /// # Errors
     /// [`ConfigError`] for an invalid URL, option or setting, and for a missing feature.
     pub fn new(url: &str, options: BrokerOptions) -> Result<Self, ConfigError> {
+        options.check()?;
         let settings = Settings {
             config: Config::parse(url, &options)?,
             options,

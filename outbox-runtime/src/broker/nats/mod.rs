@@ -105,6 +105,7 @@ impl NatsBroker {
     /// # Errors
     /// [`ConfigError`] for an invalid URL or option.
     pub fn new(url: &str, options: BrokerOptions) -> Result<Self, ConfigError> {
+        options.check()?;
         let settings = Settings::new(url, &options)?;
         Ok(Self {
             connection: connect(&settings),

@@ -122,6 +122,7 @@ impl RabbitMqBroker {
     /// [`ConfigError`] for an invalid URL or option, for an unreadable certificate or key, and for a
     /// client certificate without TLS.
     pub fn new(url: &str, options: BrokerOptions) -> Result<Self, ConfigError> {
+        options.check()?;
         let settings = Arc::new(Settings::new(url, &options)?);
         Ok(Self {
             options,

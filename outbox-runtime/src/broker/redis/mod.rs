@@ -119,6 +119,7 @@ impl RedisBroker {
     /// # Errors
     /// [`ConfigError`] for an invalid URL or option, and for an invalid certificate.
     pub fn new(url: &str, options: BrokerOptions) -> Result<Self, ConfigError> {
+        options.check()?;
         let settings = Arc::new(Settings::new(url, &options)?);
         Ok(Self {
             options,

@@ -32,16 +32,6 @@ impl<T> Deref for State<T> {
 }
 
 /// The states of an application, by type.
-///
-/// ```
-/// use outbox_runtime::HandlerError;
-/// use outbox_runtime::inbox::States;
-///
-/// let mut states = States::default();
-/// states.insert("EUR".to_owned());
-/// assert_eq!(states.extract::<String>()?.0, "EUR");
-/// # Ok::<(), HandlerError>(())
-/// ```
 #[derive(Debug, Default, Clone)]
 pub struct States {
     values: HashMap<TypeId, Arc<dyn Any + Send + Sync>>,

@@ -14,37 +14,7 @@ use crate::store::Backend;
 use crate::task::run_until;
 use crate::unit_of_work::Outbox;
 
-/// Receives messages from a broker and runs the program's handlers.
-///
-/// Each message has its effect once per consumer, even if it is redelivered. Messages of one aggregate are handled one
-/// after another, those of different aggregates at the same time. A message is acknowledged after each of its consumers
-/// has committed or parked it.
-///
-/// If a handler fails, its transaction is rolled back, and the message is parked: it is stored in the database and
-/// retried from there. Later messages of its aggregate wait behind it, and all others continue. After the last
-/// attempt, the message is a dead letter, which waits for an operator and degrades the health. See
-/// [`RetryPolicy`](crate::retry::RetryPolicy).
-///
-/// While a handler hangs or fails, the other consumers of the program usually continue. One that hangs delays its
-/// aggregate for all of them, and its partition once the broker's prefetch is full. If new messages of five aggregates
-/// fail with transient errors one after another, their consumer's circuit opens until a probe succeeds.
-///
-/// Programs and releases with different handlers can run side by side. A consumer parks the messages of a handler that
-/// only another program has, and that program handles them.
-///
-/// [`App`](crate::app::App) runs a consumer. Use this type to run consumers without a relay.
-///
-/// ```no_run
-/// # use outbox_runtime::prelude::*;
-/// # use outbox_runtime::{broker::InProcessBroker, inbox::Consumer};
-/// # #[cfg(feature = "sqlx-sqlite")]
-/// # async fn example(outbox: Outbox<sqlx::Sqlite>, broker: InProcessBroker) -> Result<(), Box<dyn std::error::Error>> {
-/// let consumer = Consumer::new(outbox, broker);
-/// consumer.run_until(outbox_runtime::app::shutdown_signal()).await?;
-/// println!("{:?}", consumer.counts());
-/// # Ok(())
-/// # }
-/// ```
+/// Runs the handlers of the program without an [`App`](crate::app::App), for our tests.
 pub struct Consumer<DB: Backend> {
     part: ConsumerPart,
     database: PhantomData<fn() -> DB>,
@@ -77,8 +47,7 @@ impl<DB: Backend> Consumer<DB> {
         self
     }
 
-    /// For tests: stands for a release that has only the handler functions for whose path `wanted` returns `true`.
-    #[doc(hidden)]
+    /// Stands for a release that has only the handler functions for whose path `wanted` returns `true`.
     #[must_use]
     pub fn as_release(
         mut self,
@@ -95,13 +64,6 @@ impl<DB: Backend> Consumer<DB> {
     #[must_use]
     pub fn with_options(mut self, options: ConsumerOptions) -> Self {
         self.part.options = options;
-        self
-    }
-
-    /// Sets the handle to which the consumer reports its health. Default: a new one.
-    #[must_use]
-    pub fn with_health(mut self, health: HealthHandle) -> Self {
-        self.part.health = health;
         self
     }
 

@@ -9,7 +9,7 @@ use crate::telemetry::metrics::{
     HANDLER_RETRIES, INBOX_DEAD, INBOX_PARKED, LATE, Metric, Metrics, UNHANDLED, UNREADABLE,
 };
 
-/// Counters of a [`Consumer`](super::Consumer) since its start.
+/// Counters of a consumer since its start.
 ///
 /// A message with several handlers is counted for each of them.
 ///

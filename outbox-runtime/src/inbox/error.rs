@@ -3,21 +3,6 @@ use std::time::Duration;
 use crate::error::problem::{self, Problem};
 
 /// The error of a consumer that could not start or not shut down in time.
-///
-/// ```
-/// # use outbox_runtime::prelude::*;
-/// use outbox_runtime::app::shutdown_signal;
-/// use outbox_runtime::inbox::{Consumer, ConsumerError};
-///
-/// # #[cfg(feature = "sqlx-sqlite")]
-/// # async fn example(consumer: Consumer<sqlx::Sqlite>) {
-/// match consumer.run_until(shutdown_signal()).await {
-///     Err(ConsumerError::Startup(problems)) => eprintln!("{problems:?}"),
-///     Err(error) => eprintln!("{error}"),
-///     Ok(()) => {}
-/// }
-/// # }
-/// ```
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum ConsumerError {

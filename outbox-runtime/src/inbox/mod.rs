@@ -2,9 +2,25 @@
 //!
 //! An [`App`](crate::App) runs the consumers. Start with [`ConsumerOptions`].
 //!
+//! Each message has its effect once per consumer, even if it is redelivered. Messages of one aggregate are handled one
+//! after another, those of different aggregates at the same time. A message is acknowledged after each of its consumers
+//! has committed or parked it.
+//!
+//! If a handler fails, its transaction is rolled back, and the message is parked: it is stored in the database and
+//! retried from there. Later messages of its aggregate wait behind it, and all others continue. After the last
+//! attempt, the message is a dead letter, which waits for an operator and degrades the health. See
+//! [`RetryPolicy`](crate::retry::RetryPolicy).
+//!
+//! While a handler hangs or fails, the other consumers of the program usually continue. One that hangs delays its
+//! aggregate for all of them, and its partition once the broker's prefetch is full. If new messages of five aggregates
+//! fail with transient errors one after another, their consumer's circuit opens until a probe succeeds.
+//!
+//! Programs and releases with different handlers can run side by side. A consumer parks the messages of a handler that
+//! only another program has, and that program handles them.
+//!
 //! # The parts
 //!
-//! [`Consumer`] registers the handlers of the program, and starts an engine (`engine.rs`) that connects these parts.
+//! `part.rs` registers the handlers of the program, and starts an engine (`engine.rs`) that connects these parts.
 //! Each imports only from those below it. All share the context (`context.rs`), with the gates that stop a consumer
 //! while an operator has paused it (`pause_gates.rs`).
 //!
@@ -39,12 +55,17 @@
 mod admission;
 mod attempt;
 mod combined_step;
+#[cfg(feature = "fault-points")]
 mod consumer;
 mod context;
 mod counters;
 mod delays;
 mod effect;
 mod engine;
+#[cfg_attr(
+    not(feature = "fault-points"),
+    allow(unreachable_pub, reason = "only our tests name its error")
+)]
 mod error;
 mod external_calls;
 mod failure;
@@ -73,11 +94,8 @@ mod subscription;
 mod typed;
 mod waiting;
 
-pub use crate::handler::States;
 pub use crate::store::WaitOutcome;
-pub use consumer::Consumer;
 pub use counters::ConsumerCounts;
-pub use error::ConsumerError;
 pub(crate) use handlers::{Handlers, Selection, resolve_names};
 pub use options::{ConsumerOptions, OnUnhandled};
 pub(crate) use part::ConsumerPart;
@@ -88,3 +106,8 @@ pub(crate) use subscription::{Announcement, SUBSCRIPTION, read_consumer_list, re
 pub(crate) use typed::TypedOutbox;
 pub use waiting::TrackedEvents;
 pub(crate) use waiting::{awaited, linked_handlers};
+
+// For our tests.
+#[cfg(feature = "fault-points")]
+#[doc(hidden)]
+pub use {crate::handler::States, consumer::Consumer, error::ConsumerError};

@@ -40,7 +40,7 @@ const MIN_ROUNDS: u32 = 2;
 const TIMEOUT_DELAYS: RangeInclusive<Duration> = Duration::ZERO..=Duration::from_hours(24);
 const MIN_PREFETCH_BYTES: usize = 1 << 10;
 
-/// The options of a [`Consumer`](super::Consumer). The defaults suit most services.
+/// The options of the consumers of an [`App`](crate::App). The defaults suit most services.
 ///
 /// ```
 /// use outbox_runtime::inbox::ConsumerOptions;

@@ -32,7 +32,7 @@ use crate::store::ConsumerList;
 /// The health key of the registration of the consumers.
 const REGISTRATION: &str = "registration of the consumers";
 
-/// A [`Consumer`](super::Consumer) without the type of its database.
+/// A consumer without the type of its database.
 pub(crate) struct ConsumerPart {
     pub(super) typed: Arc<dyn TypedOutbox>,
     source: Source,

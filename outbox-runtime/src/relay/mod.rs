@@ -149,13 +149,6 @@ impl<DB: Backend> Relay<DB> {
         Ok(self)
     }
 
-    /// Sets the health handle, to share it with other parts.
-    #[must_use]
-    pub fn with_health(mut self, health: HealthHandle) -> Self {
-        self.part.health = health;
-        self
-    }
-
     /// The health of the relay.
     pub fn health(&self) -> HealthHandle {
         self.part.health.clone()

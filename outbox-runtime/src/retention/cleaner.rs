@@ -4,14 +4,13 @@ use std::marker::PhantomData;
 use super::options::{Removed, Retention};
 use super::passes::CleanerPart;
 use crate::error::options_error::OptionsError;
-use crate::health::HealthHandle;
 use crate::store::{Backend, Error};
 use crate::task::run_until;
 use crate::unit_of_work::Outbox;
 
 /// Deletes or archives finished rows, as defined by a [`Retention`].
 ///
-/// An `App` runs a cleaner. Create your own if you use a `Relay` or a `Consumer` without an `App`.
+/// An `App` runs a cleaner. Create your own if you use a `Relay` without an `App`.
 ///
 /// It applies its own ages, and warns if the service's apps have declared longer ones. Only the keys of their
 /// [`inbox_of`](Retention::inbox_of) always stay.
@@ -47,15 +46,8 @@ impl<DB: Backend> Cleaner<DB> {
         })
     }
 
-    /// Sets the handle to which errors are reported. Default: a new one.
-    #[must_use]
-    pub fn with_health(mut self, health: HealthHandle) -> Self {
-        self.part.health = health;
-        self
-    }
-
     /// Deletes finished rows at regular intervals, until `shutdown` resolves. If several instances
-    /// run, one at a time deletes. If the database fails, the health is degraded and the pass
+    /// run, one at a time deletes. If the database fails, the error is logged and the pass
     /// is retried.
     ///
     /// # Cancel safety

@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use outbox_runtime::broker::DatabaseBroker;
-use outbox_runtime::health::HealthHandle;
 use outbox_runtime::inspect::{ProblemKind, Services};
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::Relay;
@@ -35,14 +34,11 @@ async fn only_the_own_stopped_reader_pages_the_owner<DB: SiteDb>(fixture: Fixtur
     eventually!(readers(shop).await[1].behind == 0);
     age(&site.fixture, "outbox_message", "occurred_at", DAY).await;
 
-    let (health, options) = (
-        HealthHandle::new(),
-        quick().backlog_interval(Duration::from_millis(100)),
-    );
+    let options = quick().backlog_interval(Duration::from_millis(100));
     let relay = Relay::new(shop.clone(), DatabaseBroker::new(shop))
         .with_options(options)
         .unwrap();
-    let relay = relay.with_health(health.clone());
+    let health = relay.health();
     let codes = async || {
         let findings = shop.status().await.unwrap().findings(DAY / 2);
         Vec::from_iter(findings.into_iter().map(|one| one.code))

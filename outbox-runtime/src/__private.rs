@@ -20,7 +20,6 @@ mod stored_as;
 mod transaction_end;
 
 /// The parts of the database port that our tests call directly.
-#[cfg(feature = "fault-points")]
 pub mod store {
     pub use crate::store::{
         Dialect, FailedRetry, InboxStore, LaneRequest, LogContent, LogRead, LogRequest,

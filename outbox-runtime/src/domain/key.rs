@@ -4,7 +4,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use sha2::{Digest, Sha256};
 
 /// Maximum length of a key. The end of a longer key is replaced by a hash.
-pub const MAX_KEY_BYTES: usize = 200;
+pub(super) const MAX_KEY_BYTES: usize = 200;
 
 /// Builds a key from a template. Different values always give different keys.
 ///

@@ -1,10 +1,10 @@
 use super::envelope::MessageId;
 
 /// The number of shards of the outbox. It can't be changed, because stored rows contain their shard.
-pub const SHARDS: u16 = 64;
+pub(crate) const SHARDS: u16 = 64;
 
 /// The number of a shard, from 0. Each shard is leased by one relay at a time.
-pub type Shard = i16;
+pub(crate) type Shard = i16;
 
 /// The shard of an aggregate, or of a message without an aggregate.
 ///

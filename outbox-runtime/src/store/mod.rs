@@ -45,44 +45,48 @@ pub(crate) mod postgres;
 #[cfg(feature = "sqlx-sqlite")]
 pub(crate) mod sqlite;
 
-pub use commit::combined_writes::CombinedWrite;
+pub(crate) use commit::combined_writes::CombinedWrite;
 pub(crate) use commit::combined_writes::CombinedWrites;
-pub use commit::row_write::RowWrite;
+pub(crate) use commit::row_write::RowWrite;
 pub(crate) use commit::row_write::WriteStep;
 pub(crate) use commit::write::{CONTINUING, REPEATED_KEY, key_taken};
-pub use commit::write::{Due, EventRow, ScheduledRow, SharedColumns, WriteBatch, WriteStore};
+pub(crate) use commit::write::{
+    Due, EventRow, ScheduledRow, SharedColumns, WriteBatch, WriteStore,
+};
 pub use driver::backend::{Backend, Values};
 pub use driver::dialect::{Capabilities, Dialect, Request, Response, Store, TypedStore};
-pub use driver::erased::{Driver, Steps, TypedDriver};
+pub(crate) use driver::erased::{Driver, TypedDriver};
 pub(crate) use driver::millis::{
     delay_millis, from_millis, in_utc, millis_of_time, time_of_millis,
 };
 pub use driver::render::{Names, NamesError};
-pub use driver::row::Row;
-pub use driver::session::{PooledSession, Session};
-pub use driver::signal::{ListeningGuard, Signal, Signals};
-pub use driver::transaction::{Begin, ServerState, TransactionStore};
-pub use driver::value::Value;
+pub(crate) use driver::row::Row;
+pub(crate) use driver::session::{PooledSession, Session};
+pub(crate) use driver::signal::{Signal, Signals};
+pub(crate) use driver::transaction::{Begin, ServerState, TransactionStore};
+pub(crate) use driver::value::Value;
 pub(crate) use error::{Cause, TRANSACTION_OVER, classify};
-pub use error::{ConflictMark, Error, ErrorClass, OnceError};
-pub use inbox::consumer_names::ConsumerNames;
-pub use inbox::consumers::{ConsumerList, HandlerKey, RegisteredHandler};
+pub(crate) use error::{ConflictMark, ErrorClass};
+pub use error::{Error, OnceError};
+pub(crate) use inbox::consumer_names::ConsumerNames;
+pub(crate) use inbox::consumers::{ConsumerList, HandlerKey, RegisteredHandler};
 pub(crate) use inbox::consumers::{MAX_UNSEEN, MIN_UPTIME, SEEN_INTERVAL};
 pub(crate) use inbox::jobs::{HandlerRow, JobKey, JobRow};
 pub(crate) use inbox::moves::MovedPart;
 pub(crate) use inbox::outcomes::AwaitedMessage;
 pub use inbox::outcomes::WaitOutcome;
-pub use inbox::pauses::PauseRow;
+pub(crate) use inbox::pauses::PauseRow;
 pub(crate) use inbox::pauses::{FOLLOWS_PAUSES, PauseInstance};
-pub use inbox::reservations::{AttemptStep, EarlierRow, InboxStore, Reservation, ReserveResult};
+pub(crate) use inbox::reservations::{AttemptStep, EarlierRow};
+pub use inbox::reservations::{InboxStore, Reservation, ReserveResult};
 pub use inbox::running::RunningMessage;
 #[cfg(feature = "sequences")]
 pub(crate) use inbox::sequences::{NumberedMessage, StreamKey, StreamRequest, StreamRow};
 pub(crate) use inspect::activity::{JournalInterval, Probe};
 pub(crate) use inspect::event_lookup::{EventConditions, EventLookup, EventSource};
-pub use inspect::flow::{FlowEvent, Receipt, Subscription};
-pub use inspect::republish::{EventCriteria, EventRequest, EventsToCopy, FoundEvent};
-pub use inspect::status::FindingRow;
+pub(crate) use inspect::flow::{FlowEvent, Receipt, Subscription};
+pub(crate) use inspect::republish::{EventCriteria, EventRequest, EventsToCopy, FoundEvent};
+pub(crate) use inspect::status::FindingRow;
 pub(crate) use inspect::status::{InstanceRow, RateRow, created_objects};
 pub(crate) use inspect::waiting::{HeaderRows, SAGA_PLACE, Sample};
 pub(crate) use log::ahead::{Ahead, Cohort, MAX_COUNTED_EVENTS, PartitionPositions, UnreadEvents};
@@ -92,18 +96,21 @@ pub use log::relay::{
     Backlog, JournalEntry, LogRead, LogRequest, LogRow, OldestPending, PassedIds, RelayStore,
     Replication, ShardLease, ShardSet,
 };
-pub use log::restore::{
-    Anchor, IncidentRow, LogState, RecentCommit, RestoreStore, ShardState, StoredAnchor,
+#[cfg(test)]
+pub(crate) use log::restore::StoredAnchor;
+pub(crate) use log::restore::{
+    Anchor, IncidentRow, LogState, RecentCommit, RestoreStore, ShardState,
 };
 pub use log::stored_message::{LogContent, Unreadable};
 pub(crate) use log::subscribers::{RelayRow, SubscriberRow};
-pub use log::subscriptions::ReaderName;
+pub(crate) use log::subscriptions::ReaderName;
 pub(crate) use log::subscriptions::{
     PARTITIONS, PartitionRow, Progress, ReaderRow, partition_of, shards_of,
 };
 #[cfg(feature = "sqlx-postgres-wal")]
-pub use log::wal::{SlotState, WalSetup, WalStore};
-pub use log::writers::{Snapshot, TransactionId, Writer, Writers};
+pub(crate) use log::wal::{SlotState, WalSetup, WalStore};
+pub(crate) use log::writers::{Snapshot, TransactionId, Writer, Writers};
+pub(crate) use mapping::IdQuery;
 pub use mapping::column_types::{ColumnMismatch, ColumnType, ColumnTypes, EnumLabels};
 pub use mapping::persist::{Change, CustomPersistence, Persist, RowLock, Stores};
 #[cfg(feature = "event-versions")]
@@ -115,33 +122,36 @@ pub(crate) use mapping::{
 };
 pub use mapping::{
     AggregateRegistration, AggregateRows, AsRow, Child, ChildRow, ChildTable, Children, Collection,
-    ColumnNames, ColumnRole, CompositeId, Element, GeneratedId, Generates, IdPart, IdQuery,
-    IdSource, MappingProblem, Node, Nodes, Output, Table, TableMapping, UniqueKey, ValueObject,
+    ColumnNames, ColumnRole, CompositeId, Element, GeneratedId, Generates, IdPart, IdSource,
+    MappingProblem, Node, Nodes, Output, Table, TableMapping, UniqueKey, ValueObject,
     ValueObjectRow, Variants, add_nodes, load_mapped, renamed, require_values,
 };
 #[cfg(feature = "testing")]
 pub(crate) use mapping::{DumpedTable, TableDump, dump_mapped, dump_plain};
 pub use parking::ParkingStore;
 pub use parking::cause_id::CauseId;
-pub use parking::dead_letters::{DeadLetterStore, ParkedRequest};
+pub(crate) use parking::dead_letters::{DeadLetterStore, ParkedRequest};
 pub(crate) use parking::failures::FailureRow;
-pub use parking::lookup::{Criteria, ParkedLookup};
+pub(crate) use parking::lookup::{Criteria, ParkedLookup};
 pub(crate) use parking::message::OpenCall;
 pub use parking::message::{
     FailedAttempt, OperatorAction, OperatorNote, ParkedContent, ParkedDetails, ParkedId,
     ParkedMessage, ParkedState,
 };
-pub use parking::note::NoteRow;
+pub(crate) use parking::note::NoteRow;
+pub(crate) use parking::requests::EventToPark;
 pub use parking::requests::{
-    DueEvent, DueLane, DueRequest, EventToPark, FailedRetry, LaneRequest, MessageToPark,
-    ParkResult, ParkedEvent, ParkedFailure, TakeResult, TakenMessage,
+    DueEvent, DueLane, DueRequest, FailedRetry, LaneRequest, MessageToPark, ParkResult,
+    ParkedFailure, TakeResult, TakenMessage,
 };
 pub(crate) use parking::requests::{RELAY, own_lane};
-pub use parking::summary::{ParkedExample, ParkedSummary};
+pub(crate) use parking::summary::{ParkedExample, ParkedSummary};
 #[cfg(feature = "sqlx-postgres-wal")]
-pub use postgres::wal::{WalError, WalMessage, WalOptions, WalStream};
+pub use postgres::wal::WalOptions;
+#[cfg(feature = "sqlx-postgres-wal")]
+pub(crate) use postgres::wal::{WalError, WalMessage, WalStream};
 pub(crate) use upkeep::admin::has_word;
-pub use upkeep::admin::{AdminStore, StoredColumn, StoredIndex, StoredTable};
+pub(crate) use upkeep::admin::{AdminStore, StoredColumn, StoredIndex, StoredTable};
 pub use upkeep::lease::{HealthReport, LeaseStore, RelayReport, Renewal, Role, UsedList};
 #[cfg(feature = "recurring")]
 pub(crate) use upkeep::migration::RECURRING_MIGRATION;
@@ -152,29 +162,31 @@ pub(crate) use upkeep::migration::{
     CANCELLATIONS_MIGRATION, DELAYS_MIGRATION, JOBS_MIGRATION, RATES_MIGRATION, REQUESTS_MIGRATION,
     SUBSCRIPTIONS_MIGRATION, missing_migrations,
 };
-pub use upkeep::retention::{RemovalRequest, RemovalResult, RetentionStore, RetentionTable};
+pub(crate) use upkeep::retention::{RemovalRequest, RemovalResult, RetentionStore, RetentionTable};
 pub(crate) use upkeep::settings::{BrokerKind, RetentionRow};
 #[cfg(feature = "testing")]
-pub use upkeep::testing::PendingEvent;
+pub(crate) use upkeep::testing::PendingEvent;
 pub(crate) use workflows::calls::ClaimState;
-pub use workflows::calls::{CallRow, CallState};
+pub(crate) use workflows::calls::{CallRow, CallState};
 pub(crate) use workflows::calls::{first_call_key, next_call_key};
-pub use workflows::new_calls::{NewAnswer, NewCall, NewStep};
+pub(crate) use workflows::new_calls::{NewAnswer, NewCall, NewStep};
 pub(crate) use workflows::rates::RateRequest;
 pub(crate) use workflows::recurring::{Advance, OVERDUE_AFTER, RecurringRow};
 #[cfg(feature = "recurring")]
 pub(crate) use workflows::recurring::{RecurringEvent, RecurringState};
 pub(crate) use workflows::requests::{AnswerRow, RequestRow};
+pub(crate) use workflows::saga_row::SagaRow;
+pub use workflows::saga_row::SagaStatus;
 pub(crate) use workflows::saga_row::{
     EncodedEvent, PIVOT, SagaProgress, StoredTimeout, saga_table,
 };
-pub use workflows::saga_row::{SagaRow, SagaStatus};
-pub use workflows::saga_timeouts::{InstanceLag, ReadyRequest, ReadyTimeout};
-pub use workflows::sagas::{HistoryRow, SagaFilter, SagaKind};
-pub use workflows::schedule::{MovedEvents, ScheduleStore};
+pub(crate) use workflows::saga_timeouts::{InstanceLag, ReadyRequest};
+pub(crate) use workflows::sagas::HistoryRow;
+pub use workflows::sagas::SagaFilter;
+pub(crate) use workflows::schedule::{MovedEvents, ScheduleStore};
 
 /// The result of an operation. The caller adds what it was doing to an error.
-pub type SqlResult<T> = Result<T, sqlx::Error>;
+pub(crate) type SqlResult<T> = Result<T, sqlx::Error>;
 
 /// Classifies the errors of each enabled database.
 const CLASSIFIERS: &[error::Classifier] = &[

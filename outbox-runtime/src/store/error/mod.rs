@@ -9,11 +9,11 @@ mod variants;
 #[cfg(any(feature = "sqlx-sqlite", feature = "sqlx-mysql"))]
 pub(super) use causes::{LOG_CHANGED, violated_constraint};
 pub(super) use codes::Classifier;
-pub use codes::ErrorClass;
+pub(crate) use codes::ErrorClass;
 pub(crate) use codes::TRANSACTION_OVER;
 #[cfg(any(feature = "sqlx-postgres", feature = "sqlx-mysql"))]
 pub(super) use codes::of_sqlstate;
 pub(crate) use codes::{Cause, classify};
-pub use conflict::ConflictMark;
+pub(crate) use conflict::ConflictMark;
 pub use once::OnceError;
 pub use variants::Error;

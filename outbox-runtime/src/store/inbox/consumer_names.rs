@@ -5,7 +5,7 @@ use crate::domain::Metadata;
 /// The tables keep the first name of a consumer, its *stored* name. So all releases share its keys and parked messages,
 /// and a rename changes no rows. People see the newest name. See `docs/decisions/renamed-consumers.md`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct ConsumerNames {
+pub(crate) struct ConsumerNames {
     /// Pairs of a stored name and a later one, the newest last.
     renames: Vec<(String, String)>,
 }

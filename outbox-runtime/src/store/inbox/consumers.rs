@@ -20,7 +20,7 @@ const SAME_START: Duration = Duration::from_millis(10);
 
 /// Identifies a handler in the list of consumers.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct HandlerKey {
+pub(crate) struct HandlerKey {
     /// The consumer's name.
     pub consumer: String,
     /// The event type.
@@ -31,7 +31,7 @@ pub struct HandlerKey {
 
 /// A handler of any program of the service.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct RegisteredHandler {
+pub(crate) struct RegisteredHandler {
     /// The id in `inbox_consumer`.
     pub id: i64,
     /// The consumer, event type and versions.
@@ -48,7 +48,7 @@ pub struct RegisteredHandler {
 
 /// The consumers of all programs of the service.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct ConsumerList {
+pub(crate) struct ConsumerList {
     /// The consumer group that uses these tables. `None` if no program has registered its handlers yet.
     pub group: Option<String>,
     /// Grows with each change.
@@ -69,7 +69,7 @@ pub struct ConsumerList {
 
 impl ConsumerList {
     /// Whether a program of the service handles these events for the consumer. `false` if the handler was ended.
-    pub fn has(&self, consumer: &str, event_type: &str) -> bool {
+    pub(crate) fn has(&self, consumer: &str, event_type: &str) -> bool {
         self.current()
             .any(|handler| handler.key.consumer == consumer && handler.key.event_type == event_type)
     }
@@ -100,12 +100,12 @@ impl ConsumerList {
     }
 
     /// The pause of the consumer with this stored name.
-    pub fn pause_of(&self, consumer: &str) -> Option<&PauseRow> {
+    pub(crate) fn pause_of(&self, consumer: &str) -> Option<&PauseRow> {
         self.pauses.iter().find(|pause| pause.consumer == consumer)
     }
 
     /// The handlers that were not ended.
-    pub fn current(&self) -> impl Iterator<Item = &RegisteredHandler> {
+    pub(crate) fn current(&self) -> impl Iterator<Item = &RegisteredHandler> {
         self.handlers.iter().filter(|handler| !handler.is_ended)
     }
 }

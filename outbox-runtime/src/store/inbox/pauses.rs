@@ -10,7 +10,7 @@ pub(crate) const FOLLOWS_PAUSES: i64 = 0;
 
 /// The pause of a consumer.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct PauseRow {
+pub(crate) struct PauseRow {
     /// The id in `inbox_consumer`. An instance adds it to the handlers in its lease when its consumer has stopped.
     pub id: i64,
     /// The stored name of the consumer.

@@ -42,7 +42,7 @@ pub enum ReserveResult {
 
 /// A change of `inbox_attempt`, which shows after a crash which messages were running.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum AttemptStep {
+pub(crate) enum AttemptStep {
     /// Adds the row, or takes over that of an earlier attempt if it is at least this old.
     Begin(Duration),
     /// Stores how often the message has run as a suspect.
@@ -55,7 +55,7 @@ pub enum AttemptStep {
 
 /// The row that [`AttemptStep::Begin`] has found.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum EarlierRow {
+pub(crate) enum EarlierRow {
     /// There was none. The other steps return this too.
     None,
     /// It is too young to take it over.

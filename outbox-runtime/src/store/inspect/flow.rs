@@ -12,7 +12,7 @@ use crate::store::{CallRow, Session, SqlResult, Store};
 
 /// A row of `outbox_message` or `outbox_scheduled`, without the payload.
 #[derive(Debug, Clone)]
-pub struct FlowEvent {
+pub(crate) struct FlowEvent {
     pub(crate) position: i64,
     pub(crate) shard: Shard,
     pub(crate) message_id: MessageId,
@@ -37,7 +37,7 @@ pub struct FlowEvent {
 
 /// An inbox row or a parked message of a consumer.
 #[derive(Debug)]
-pub struct Receipt {
+pub(crate) struct Receipt {
     pub(crate) message_id: MessageId,
     pub(crate) consumer: String,
     pub(crate) event_type: String,
@@ -49,7 +49,7 @@ pub struct Receipt {
 
 /// An event type that a consumer handles.
 #[derive(Debug)]
-pub struct Subscription {
+pub(crate) struct Subscription {
     pub(crate) consumer: String,
     pub(crate) event_type: String,
     pub(crate) registered_at: OffsetDateTime,

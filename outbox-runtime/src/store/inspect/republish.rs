@@ -9,7 +9,7 @@ use crate::store::{NoteRow, Session, SqlResult, Store};
 
 /// Selects events of the outbox. `None` matches all.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct EventCriteria {
+pub(crate) struct EventCriteria {
     /// The event types.
     pub event_types: Option<Vec<String>>,
     /// The aggregate's type.
@@ -26,7 +26,7 @@ pub struct EventCriteria {
 
 /// Requests events to republish.
 #[derive(Debug, Clone, Copy)]
-pub struct EventRequest<'a> {
+pub(crate) struct EventRequest<'a> {
     /// The criteria.
     pub criteria: &'a EventCriteria,
     /// Only ids above this one.
@@ -41,7 +41,7 @@ pub struct EventRequest<'a> {
 
 /// An event that can be republished.
 #[derive(Debug)]
-pub struct FoundEvent {
+pub(crate) struct FoundEvent {
     /// The id in `outbox_message`.
     pub(crate) id: i64,
     /// Whether an operator has discarded it, or the inbox may have removed its key.
@@ -65,7 +65,7 @@ impl FromRow for FoundEvent {
 
 /// Events to republish.
 #[derive(Debug, Clone, Copy)]
-pub struct EventsToCopy<'a> {
+pub(crate) struct EventsToCopy<'a> {
     /// The ids in `outbox_message`.
     pub ids: &'a [i64],
     /// The consumer that handles them.

@@ -36,7 +36,7 @@ impl Anchor {
 
 /// The stored positions, compared with the rows of the outbox in one snapshot.
 #[derive(Debug, Clone, Default)]
-pub struct LogState {
+pub(crate) struct LogState {
     /// All shards.
     pub shards: Vec<ShardState>,
     /// The partitions of the groups that read the outbox.
@@ -55,7 +55,7 @@ pub struct LogState {
 
 /// A position with its anchors.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct ShardState {
+pub(crate) struct ShardState {
     /// The shard.
     pub shard: Shard,
     /// Its epoch.
@@ -68,7 +68,7 @@ pub struct ShardState {
 
 /// What a relay saw when it stored a position.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct StoredAnchor {
+pub(crate) struct StoredAnchor {
     /// The highest row that it had read; 0 if there was none.
     pub id: i64,
     /// Whether that id still has the same message. `None` if it has no row.
@@ -118,7 +118,7 @@ impl FromRow for LogState {
 
 /// A row of `outbox_incident`.
 #[derive(Debug, Clone, Default)]
-pub struct IncidentRow {
+pub(crate) struct IncidentRow {
     /// The kind.
     pub kind: String,
     /// When the open incident was detected. `None` if none is open.
@@ -154,7 +154,7 @@ impl FromRow for IncidentRow {
 
 /// A commit that has handled or parked a message.
 #[derive(Debug, Clone)]
-pub struct RecentCommit {
+pub(crate) struct RecentCommit {
     /// The consumer's name.
     pub consumer: &'static str,
     /// The message id.

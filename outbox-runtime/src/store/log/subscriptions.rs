@@ -24,7 +24,7 @@ pub(crate) fn shards_of(partition: i16) -> ShardSet {
 
 /// A consumer group, or one of its consumers that reads the history.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct ReaderName {
+pub(crate) struct ReaderName {
     pub(crate) group: String,
     /// Empty for the group.
     pub(crate) consumer: String,

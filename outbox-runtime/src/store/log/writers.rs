@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 
 /// A number by which a [`Snapshot`] knows a transaction. Only its database can interpret it.
-pub type TransactionId = u64;
+pub(crate) type TransactionId = u64;
 
 /// The open transactions that write to the outbox, by name. They can still add events with lower ids than those that
 /// were read.
-pub type Writers = BTreeMap<String, Writer>;
+pub(crate) type Writers = BTreeMap<String, Writer>;
 
 /// An open transaction.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -17,7 +17,7 @@ use crate::store::{
 
 /// Selects parked messages to read.
 #[derive(Debug, Clone)]
-pub struct ParkedRequest<'a> {
+pub(crate) struct ParkedRequest<'a> {
     /// Maximum number of messages.
     pub limit: i64,
     /// Only these ids.

@@ -7,7 +7,7 @@ use crate::store::{CauseId, ParkedState};
 
 /// The criteria of a filter. `None` matches all messages.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Criteria {
+pub(crate) struct Criteria {
     /// The states.
     pub states: Vec<ParkedState>,
     /// The event type.
@@ -36,7 +36,7 @@ pub struct Criteria {
 
 /// One branch of `parked_candidates.sql`. It finds all messages that match the criteria, and possibly others.
 #[derive(Debug, Clone, Copy)]
-pub struct ParkedLookup<'a> {
+pub(crate) struct ParkedLookup<'a> {
     /// The name of the branch.
     pub name: &'static str,
     /// The text that it compares.

@@ -37,10 +37,7 @@ impl ParkedId {
 
 impl fmt::Display for ParkedId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.log_id() {
-            Some(log_id) => write!(f, "relay:{log_id}"),
-            None => self.0.fmt(f),
-        }
+        self.0.fmt(f)
     }
 }
 

@@ -44,7 +44,7 @@ impl ParkedFailure {
 
 /// An event of the outbox to park.
 #[derive(Debug)]
-pub struct EventToPark {
+pub(crate) struct EventToPark {
     /// The id in `outbox_message`.
     pub id: i64,
     /// The shard.

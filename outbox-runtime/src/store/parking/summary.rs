@@ -7,7 +7,7 @@ pub(super) const MAX_COUNTED: i64 = 1_000;
 
 /// The parked messages of one consumer. Each count is at most 1,000.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ParkedSummary {
+pub(crate) struct ParkedSummary {
     /// The consumer's name; empty for events without a handler; `None` for the relay.
     pub consumer: Option<String>,
     /// The number of parked messages.
@@ -28,7 +28,7 @@ pub struct ParkedSummary {
 
 /// A parked message as an example for operators.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ParkedExample {
+pub(crate) struct ParkedExample {
     /// The message id.
     pub message_id: MessageId,
     /// The event type.

@@ -114,7 +114,7 @@ pub(crate) fn has_word(sql: &str, word: &str) -> bool {
 
 /// A column of a [`StoredTable`].
 #[derive(Debug)]
-pub struct StoredColumn {
+pub(crate) struct StoredColumn {
     pub(crate) name: String,
     pub(crate) declared_type: String,
     pub(crate) is_nullable: bool,
@@ -160,7 +160,7 @@ impl FromRow for StoredColumn {
 
 /// An index of a [`StoredTable`].
 #[derive(Debug, Clone, Default)]
-pub struct StoredIndex {
+pub(crate) struct StoredIndex {
     pub(crate) name: String,
     pub(crate) is_unique: bool,
     pub(crate) is_partial: bool,

@@ -7,7 +7,7 @@ use crate::store::{Session, SqlResult, Store};
 
 /// An event that is not published according to the position of its shard: the message id, the run that republished it,
 /// the event type, and the aggregate's type and id.
-pub type PendingEvent = (Uuid, Option<String>, String, Option<String>);
+pub(crate) type PendingEvent = (Uuid, Option<String>, String, Option<String>);
 
 /// The operations of the test kit.
 impl Store {

@@ -10,7 +10,7 @@ use crate::store::{NoteRow, Reservation, Session, SqlResult, Store, TakenMessage
 
 /// What is known about an external call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum CallState {
+pub(crate) enum CallState {
     /// It has certainly had no effect.
     NotSent,
     /// An instance has claimed it, and the lease is valid.
@@ -47,7 +47,7 @@ pub(crate) enum ClaimState {
 
 /// A row of `inbox_call`, without the answer.
 #[derive(Debug, Clone)]
-pub struct CallRow {
+pub(crate) struct CallRow {
     /// The id of the row.
     pub id: i64,
     /// The name in `#[external_call]`.

@@ -60,7 +60,7 @@ impl SagaStatus {
 
 /// A row of `inbox_saga`. The schema describes its columns.
 #[derive(Clone, Default)]
-pub struct SagaRow {
+pub(crate) struct SagaRow {
     pub(crate) key: String,
     pub(crate) saga: String,
     pub(crate) id: String,

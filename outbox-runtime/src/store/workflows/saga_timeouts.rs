@@ -6,14 +6,14 @@ use crate::store::{Session, SqlResult, Store, own_lane};
 
 /// A row of `saga_instances.sql`: owner, end of the lease, number of partitions, and lag in milliseconds. A release that
 /// does not wait for earlier events reports no lag.
-pub type InstanceLag = (Uuid, i64, i64, Option<i64>);
+pub(crate) type InstanceLag = (Uuid, i64, i64, Option<i64>);
 
 /// A row of `saga_ready.sql`: key, deadline, and whether a message from before the deadline is still parked.
-pub type ReadyTimeout = (String, i64, bool);
+pub(crate) type ReadyTimeout = (String, i64, bool);
 
 /// Selects the sagas whose next timeout can fire.
 #[derive(Debug, Clone, Copy)]
-pub struct ReadyRequest<'a> {
+pub(crate) struct ReadyRequest<'a> {
     /// The name of the sagas.
     pub saga: &'a str,
     /// The latest deadline.

@@ -64,10 +64,10 @@ impl SagaFilter {
 }
 
 /// A row of `saga_history.sql`: time, message id, event type or action, inbox key or reason, and the operator of a note.
-pub type HistoryRow = (i64, Uuid, String, String, Option<String>);
+pub(crate) type HistoryRow = (i64, Uuid, String, String, Option<String>);
 
 /// A row of `saga_kinds.sql`: name, version of the state, names of the timeouts, and the number of such sagas.
-pub type SagaKind = (String, i64, String, i64);
+pub(crate) type SagaKind = (String, i64, String, i64);
 
 /// Sagas.
 impl Store {

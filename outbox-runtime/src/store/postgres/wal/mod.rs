@@ -19,10 +19,10 @@ use sqlx::{PgPool, Postgres};
 use super::restore::LOG;
 use crate::store::{Names, Session, SlotState, Snapshot, SqlResult, WalSetup, WalStore};
 
-pub use decoder::WalMessage;
-pub use error::WalError;
+pub(crate) use decoder::WalMessage;
+pub(crate) use error::WalError;
 pub use options::WalOptions;
-pub use stream::WalStream;
+pub(crate) use stream::WalStream;
 
 /// The `application_name` of replication connections.
 const APPLICATION: &str = "outbox_wake";

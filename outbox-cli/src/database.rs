@@ -92,7 +92,7 @@ impl Database {
     /// Like [`open`](Self::open), for a command that has the other outboxes in its result.
     pub(crate) async fn open_without_warning(&self) -> Result<Arc<dyn Operations>> {
         let outbox = self.connect().await?;
-        let checked = outbox.check_tables().await;
+        let checked = outbox.check_migrations().await;
         if let Err(Error::NotMigrated { found: 0, .. }) = checked
             && let Some(remedy) = OtherOutboxes::find(&*outbox)
                 .await

@@ -64,7 +64,7 @@ fn of_tables(error: &Error) -> Option<String> {
     Some(match error {
         Error::NotMigrated { found: 0, .. } => "the database has no outbox tables; check `outbox_schema` and `outbox_prefix` in the URL, or run \
              `outbox migrate`".to_owned(),
-        Error::NotMigrated { found, needed } => format!("the tables are at migration {found}, but this command needs {needed}; run `outbox migrate`"),
+        Error::NotMigrated { found, needed } => format!("the tables are at migration {found}, but this command needs {needed}; run `outbox migrate`, or use the command of the service's version"),
         Error::MigrationsTooNew { found, known, .. } => format!("the tables are at migration {found}, but this command knows only {known}; install a newer `outbox`"),
         _ => return None,
     })
@@ -141,7 +141,7 @@ fn remedy(code: &str) -> &'static str {
         "hidden database" => {
             "check the name of the database in the URL, and the user's grants for it"
         }
-        "DDL denied" => "migrate as a user with CREATE, REFERENCES, CREATE VIEW and DROP",
+        "DDL denied" => "migrate as a user with CREATE, ALTER, REFERENCES, CREATE VIEW and DROP",
         "42501" => "use another user, or grant the privileges that `outbox check` lists",
         "25006" | "8" => "use the primary database, with the right to write",
         "53100" | "13" => "free some disk space, and repeat the command",

@@ -38,7 +38,6 @@ mod database;
 mod errors;
 #[cfg(any(feature = "console", feature = "monitoring"))]
 mod http;
-mod missing_migrations;
 mod names;
 mod output;
 mod parser;

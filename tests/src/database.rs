@@ -28,6 +28,9 @@ pub trait TestDatabase: Backend {
     /// Runs one or more statements.
     async fn run_sql(pool: &Pool<Self>, sql: &str);
 
+    /// Like [`run_sql`](Self::run_sql), for SQL in the database's own dialect.
+    async fn run_untranslated(connection: &mut Self::Connection, sql: &str);
+
     /// Runs a query that returns one number.
     async fn number(pool: &Pool<Self>, sql: &str) -> i64;
 

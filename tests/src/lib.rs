@@ -25,6 +25,7 @@ mod mock_subscriber;
 #[cfg(feature = "mysql")]
 mod mysql;
 mod old_release;
+pub mod old_tables;
 mod partitioned_broker;
 #[cfg(feature = "postgres")]
 mod postgres;

@@ -67,6 +67,11 @@ impl TestDatabase for Sqlite {
             .expect(sql);
     }
 
+    async fn run_untranslated(connection: &mut Self::Connection, sql: &str) {
+        let script = sqlx::raw_sql(sqlx::AssertSqlSafe(sql));
+        script.execute(connection).await.expect(sql);
+    }
+
     async fn number(pool: &Pool<Self>, sql: &str) -> i64 {
         sqlx::query_scalar(AssertSqlSafe(sql))
             .fetch_one(pool)

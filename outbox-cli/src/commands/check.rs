@@ -12,7 +12,6 @@ use crate::args::BrokerArgs;
 use crate::database::Database;
 use crate::database::other_outboxes::{OWN, OtherOutboxes};
 use crate::errors::{broker_failed, in_time};
-use crate::missing_migrations::MissingMigrations;
 use crate::output::{Report, Severity, Text, duration, or_dash};
 use crate::session::{PerDatabase, Session};
 
@@ -32,16 +31,8 @@ pub(crate) struct Args {
 #[derive(Serialize)]
 struct Checks {
     #[serde(flatten)]
-    databases: PerDatabase<DatabaseReport>,
+    databases: PerDatabase<DatabaseCheck>,
     broker: Option<BrokerReport>,
-}
-
-#[derive(Serialize)]
-struct DatabaseReport {
-    #[serde(flatten)]
-    check: DatabaseCheck,
-    #[serde(flatten)]
-    migrations: MissingMigrations,
 }
 
 #[derive(Default, Serialize)]
@@ -89,31 +80,23 @@ impl Args {
     }
 }
 
-async fn check_database(database: &Database) -> Result<DatabaseReport> {
+async fn check_database(database: &Database) -> Result<DatabaseCheck> {
     let outbox = database.connect().await?;
     let mut check = in_time(outbox.check_database()).await?;
     let others = OtherOutboxes::find(&*outbox).await;
-    let mut migrations = MissingMigrations::default();
-    match in_time(async { anyhow::Ok(outbox.check_migrations().await) }).await {
-        Ok(Ok(())) => migrations = MissingMigrations::read(&*outbox).await,
-        Ok(Err(Error::NotMigrated { found: 0, .. })) => {
-            let finding = check
-                .findings
-                .iter_mut()
-                .find(|one| one.code == "not_migrated");
-            if let Some((finding, remedy)) = finding.zip(others.remedy_for_missing_tables()) {
-                finding.remedy = remedy;
-            }
-        }
-        // The check has a finding for it.
-        _ => {}
+    let checked = in_time(async { anyhow::Ok(outbox.check_migrations().await) }).await;
+    if let Ok(Err(Error::NotMigrated { found: 0, .. })) = checked
+        && let Some(remedy) = others.remedy_for_missing_tables()
+        && let Some(finding) = (check.findings.iter_mut()).find(|one| one.code == "not_migrated")
+    {
+        finding.remedy = remedy;
     }
     if !others.own.is_empty() {
         // The check names each schema with outbox tables, whatever their service.
         check.findings.retain(|one| one.code != OWN);
         check.findings.extend(others.own);
     }
-    Ok(DatabaseReport { check, migrations })
+    Ok(check)
 }
 
 impl BrokerReport {
@@ -162,19 +145,17 @@ impl Report for Checks {
     }
 }
 
-impl Report for DatabaseReport {
+impl Report for DatabaseCheck {
     fn write(&self, text: &mut Text) {
-        let check = &self.check;
-        text.findings(&check.findings);
-        self.migrations.write(text);
+        text.findings(&self.findings);
         text.line("");
         text.fields([
-            ("server", or_dash(check.server.as_ref())),
-            ("clock offset", or_dash(check.clock_offset.map(duration))),
-            ("broker", or_dash(check.broker)),
+            ("server", or_dash(self.server.as_ref())),
+            ("clock offset", or_dash(self.clock_offset.map(duration))),
+            ("broker", or_dash(self.broker)),
             (
                 "retention",
-                (check.retention.clone())
+                (self.retention.clone())
                     .unwrap_or_else(|| "none stored; the default is 30 days".to_owned()),
             ),
         ]);
@@ -185,9 +166,9 @@ impl Report for DatabaseReport {
                 or_dash(table.rows.map(HumanCount)),
             ]
         };
-        if !check.tables.is_empty() {
+        if !self.tables.is_empty() {
             text.line("");
-            let rows = check.tables.iter().take(SHOWN_TABLES).map(row);
+            let rows = self.tables.iter().take(SHOWN_TABLES).map(row);
             text.table(["largest tables", "size", "estimated rows"], rows);
         }
     }

@@ -43,7 +43,7 @@ impl Command {
                 "pass `--service` with the name of this program's service; the others are its consumers",
             )?,
         };
-        // The tables can be at any migration, because the release is not deployed yet.
+        // The tables can lack the newest migrations, because the release is not deployed yet.
         let outbox = own.connect().await?;
         let mut services = Services::new();
         services.add(&own.name, outbox.clone());

@@ -138,7 +138,7 @@ impl SetArgs {
     }
 }
 
-/// Unwraps an error of the store, so that a missing migration gets the remedy for operators.
+/// Unwraps an error of the store, so that it gets the remedy for operators.
 fn with_remedy(error: SequencesError) -> anyhow::Error {
     match error {
         SequencesError::Store(error) => error.into(),

@@ -13,7 +13,6 @@ use crate::args::BrokerArgs;
 use crate::database::Database;
 use crate::database::other_outboxes::{OtherOutboxes, describe};
 use crate::errors::{broker_failed, in_time};
-use crate::missing_migrations::MissingMigrations;
 use crate::output::{self, Report, Severity, Text, duration, or_dash, redraw, time};
 use crate::session::Session;
 
@@ -54,8 +53,6 @@ struct Overview {
     status: Status,
     /// `None` if the broker was not queried, `Some(None)` if it has no number.
     unread: Option<Option<u64>>,
-    #[serde(flatten)]
-    migrations: MissingMigrations,
     /// Other outboxes that may be this service's. A new service often can't read those of its neighbours, so they are
     /// not a finding.
     #[serde(skip)]
@@ -107,7 +104,6 @@ impl Args {
             findings,
             status,
             unread,
-            migrations: MissingMigrations::read(&*outbox).await,
             unknown_outboxes: describe(&others.unknown),
         })
     }
@@ -128,7 +124,6 @@ impl Report for Overview {
                 final_failures::summary(failures)
             ));
         }
-        self.migrations.write(text);
         if let Some(others) = &self.unknown_outboxes {
             text.line(format!("note: {others}"));
         }

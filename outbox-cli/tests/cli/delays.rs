@@ -238,18 +238,15 @@ mod slow {
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     #[ignore = "needs PostgreSQL"]
     async fn a_backlog_is_late_until_it_is_handled() {
-        for (broker, has_table) in [
+        for (broker, can_store) in [
             ("database://", true),
             ("in-process://", true),
             ("database://", false),
         ] {
             let (fixture, gate) = (outbox_tests::postgres().await, Gate::default());
-            if !has_table {
-                fixture
-                    .run_sql("DROP TABLE inbox_delay;
-             DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy;
-         DROP TABLE inbox_running; DROP TABLE inbox_failure; DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn; DELETE FROM outbox_migration WHERE version >= 17")
-                    .await;
+            if !can_store {
+                let refuse = "ALTER TABLE inbox_delay ADD CHECK (false)";
+                fixture.run_sql(refuse).await;
             }
             send(&fixture, "p-1", "wait:").await;
             age(&fixture, "outbox_message.occurred_at").await;
@@ -259,7 +256,7 @@ mod slow {
                 .start()
                 .await
                 .unwrap();
-            if has_table {
+            if can_store {
                 eventually!(late(&fixture).await == [0, 1]);
                 outbox(&fixture.url, "status")
                     .await
@@ -277,7 +274,7 @@ mod slow {
             let past = fixture.outbox.operations().activity(HOUR, 1).await.unwrap()[0].consumers["parcel.mail"];
             assert_eq!(
                 (past.delay >= HOUR, past.handled_per_second),
-                (has_table, 1.0 / 3600.0)
+                (can_store, 1.0 / 3600.0)
             );
             app.shutdown().await.unwrap();
         }

@@ -90,12 +90,6 @@ async fn a_gap_is_listed_and_passed<DB: TestDatabase>(fixture: Fixture<DB>) {
         .check(0, &["set_sequence", "stream a%20b from 1 to 2: ticket-17"]);
 
     app.shutdown().await.unwrap();
-    fixture
-        .run_sql("DELETE FROM outbox_migration WHERE version >= 14")
-        .await;
-    run("sequences list")
-        .await
-        .check(2, &["needs 14; run `outbox migrate`"]);
 }
 
 async fn a_republish_for_a_stream_that_waits_suggests_no_skipping<DB: TestDatabase>(

@@ -70,7 +70,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
 struct Setup {
     /// The service's tables with another schema or prefix, if it has never used these.
     findings: Vec<Finding>,
-    /// Missing migrations, and other tables whose service is unknown. Neither needs attention.
+    /// Other tables whose service is unknown. They need no attention.
     notes: Vec<String>,
 }
 
@@ -87,12 +87,6 @@ impl Setup {
                 _ => {}
             }
         }
-        for missing in outbox.missing_migrations().await.unwrap_or_default() {
-            let (version, name) = (missing.version, missing.name);
-            setup.notes.push(format!(
-                "Migration {version} ({name}) is missing; run `outbox migrate`."
-            ));
-        }
         setup
     }
 }
@@ -103,6 +97,7 @@ pub(super) async fn read(
     outbox: Outbox,
     window: Duration,
 ) -> Result<(Status, Result<Vec<ActivityPoint>>)> {
+    outbox.check_migrations().await?;
     let status = outbox.status().await?;
     let mut activity = outbox.activity(window, POINTS).await;
     if let Some(present) = activity.iter_mut().flatten().next_back() {

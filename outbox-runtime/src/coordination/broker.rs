@@ -2,7 +2,7 @@
 
 use super::incidents::IncidentKind;
 use crate::health::HealthHandle;
-use crate::service::{Service, store_read};
+use crate::service::{Service, store_read, store_write};
 use crate::store::{BrokerKind, Error};
 
 pub(crate) const COMPARING: &str = "comparing the broker with that of the service";
@@ -12,20 +12,8 @@ impl Service {
         store_read!(self, COMPARING, stored_broker())
     }
 
-    /// Has no effect without the table.
     async fn store_broker(&self, own: BrokerKind, seen: Option<BrokerKind>) -> Result<(), Error> {
-        let mut writing = self.write_connection().await?;
-        let (connection, failed) = (writing.connection(), || Error::database(COMPARING));
-        if self
-            .store
-            .has_settings(connection)
-            .await
-            .map_err(failed())?
-        {
-            let stored = self.store.store_broker(connection, own, seen).await;
-            stored.map_err(failed())?;
-        }
-        writing.finish().await
+        store_write!(self, COMPARING, store_broker(own, seen))
     }
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::service::Service;
-use crate::store::{Error, ReaderName, SUBSCRIPTIONS_MIGRATION, Session};
+use crate::store::{Error, ReaderName, Session};
 
 const STARTING: &str = "storing where consumer groups start";
 
@@ -25,9 +25,6 @@ impl Service {
 
     /// The same for the own outbox. Also adds the groups of its in-process broker, so that events wait for them.
     pub(crate) async fn adopt_groups(&self, with_own: bool) -> Result<(), Error> {
-        self.store
-            .require_migration(SUBSCRIPTIONS_MIGRATION)
-            .await?;
         let mut transaction = self.begin_with_lock_timeout().await?;
         let connection = transaction.connection();
         self.start_subscriptions(connection).await?;

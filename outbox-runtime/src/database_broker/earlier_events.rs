@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use time::OffsetDateTime;
-use tracing::{info, warn};
+use tracing::info;
 
 use crate::broker::audience::Audience;
 use crate::domain::Metadata;
@@ -59,9 +59,6 @@ impl EarlierEvents {
     async fn read(inbox: &Service, name: &str, group: &str) -> Result<Option<Self>, Error> {
         let (mut connection, store) = (inbox.connection().await?, &*inbox.store);
         let read = async {
-            if !store.has_settings(&mut *connection).await? {
-                return Ok(None);
-            }
             let Some(last_id) = store.source_added_at(&mut *connection, name).await? else {
                 return Ok(None);
             };
@@ -115,18 +112,11 @@ async fn record(inbox: &Service, name: &str, last_id: i64) -> Result<(), Error> 
     if list.group.is_none() {
         return writing.finish().await;
     }
-    if store.has_settings(connection).await.map_err(failed())? {
-        let added = store.add_source(connection, name, last_id).await;
-        added.map_err(failed())?;
-        info!(
-            outbox = name,
-            "new handlers without `start` skip the earlier events of this outbox"
-        );
-    } else {
-        warn!(
-            outbox = name,
-            "migration 18 is missing, so new handlers also get the earlier events of this outbox"
-        );
-    }
+    let added = store.add_source(connection, name, last_id).await;
+    added.map_err(failed())?;
+    info!(
+        outbox = name,
+        "new handlers without `start` skip the earlier events of this outbox"
+    );
     writing.finish().await
 }

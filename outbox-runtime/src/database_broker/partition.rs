@@ -27,8 +27,7 @@ pub(super) struct Partition {
     suspended: Option<Cursor>,
     /// The position that a consumer must reach to join its group, and since when.
     pub(super) target: Option<(i64, Instant)>,
-    /// When it was opened. `None` if its consumers must stay together.
-    pub(super) separable_since: Option<Instant>,
+    pub(super) opened_at: Instant,
 }
 
 /// The sum of all positions.
@@ -65,7 +64,7 @@ impl Partition {
             progress,
             suspended: None,
             target: None,
-            separable_since: row.can_separate.then(Instant::now),
+            opened_at: Instant::now(),
         }
     }
 

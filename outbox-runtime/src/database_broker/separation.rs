@@ -43,7 +43,7 @@ impl Partition {
         inbox: &SubscribingInbox,
         workloads: Option<&Workloads>,
     ) -> Option<Cohort> {
-        let (since, mut state) = (self.separable_since?, self.feed.state());
+        let mut state = self.feed.state();
         let ahead = &mut state.ahead;
         let left = workloads.and_then(|all| {
             let mut own = all.clone();
@@ -51,7 +51,8 @@ impl Partition {
             // The front has priority over the cohorts. So it must not keep a backlog while there are any.
             ahead.separate(leaving(&own, ahead.is_apart()))
         });
-        let may_return = since.elapsed() >= inbox.separate_after.saturating_mul(WINDOWS_APART);
+        let may_return =
+            self.opened_at.elapsed() >= inbox.separate_after.saturating_mul(WINDOWS_APART);
         let left = match left {
             Some(left) => left,
             None if may_return && ahead.is_apart() => {

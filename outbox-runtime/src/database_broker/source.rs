@@ -18,8 +18,7 @@ use crate::coordination::incidents::log_check::{Verdict, verdict};
 use crate::lock::lock;
 use crate::service::{Service, store_read};
 use crate::store::{
-    Ahead, Anchor, Cohort, Error, MAX_COUNTED_EVENTS, PartitionRow, ReaderName,
-    SUBSCRIPTIONS_MIGRATION, Session, Signal,
+    Ahead, Anchor, Cohort, Error, MAX_COUNTED_EVENTS, PartitionRow, ReaderName, Session, Signal,
 };
 use crate::unit_of_work::retry;
 
@@ -135,7 +134,7 @@ impl Source {
             if !self.service.database.has_schemas && store.names.schema().is_some() {
                 return Err(Error::NoSchemas);
             }
-            store.require_migration(SUBSCRIPTIONS_MIGRATION).await?;
+            store.check_other_service().await?;
             let earlier = match self.inbox.as_ref().filter(|_| name.consumer.is_empty()) {
                 Some(inbox) => EarlierEvents::find(inbox, &self.service, &name.group).await?,
                 None => None,
@@ -297,7 +296,10 @@ impl Source {
                     "its tables are missing; check the schema and the prefix, and let that service run `Outbox::migrate`"
                         .to_owned()
                 }
-                Error::NotMigrated { .. } | Error::NoSchemas => error.to_string(),
+                Error::NotMigrated { found, needed } => {
+                    format!("its tables are at migration {found}, but readers need {needed}; run `outbox migrate` for that service")
+                }
+                Error::NoSchemas => error.to_string(),
                 _ if error.is_read_only() => Error::ReadOnly.to_string(),
                 _ if error.lacks_privilege() => format!("the role lacks a privilege; run {}", self.service.store.reader_grants),
                 _ => return error,

@@ -18,8 +18,8 @@ use super::subscription::SubscriptionLag;
 use crate::clock::Clock;
 use crate::error::error_text;
 use crate::handler::HandlerRegistration;
-use crate::service::{LONG_RUN, store_read, store_write};
-use crate::store::{DELAYS_MIGRATION, Error};
+use crate::service::{LONG_RUN, store_write};
+use crate::store::Error;
 use crate::task::Task;
 
 const STORING: &str = "storing the delays of consumers";
@@ -140,12 +140,6 @@ impl DelayTask {
             return Ok(());
         };
         let service = &self.context.service;
-        let found = store_read!(service, STORING, newest_migration())?;
-        let needed = DELAYS_MIGRATION;
-        if found < needed {
-            self.late.clear();
-            return Err(Error::NotMigrated { found, needed });
-        }
         store_write!(service, STORING, store_delays(instance, &samples))?;
         self.late = late;
         Ok(())

@@ -99,8 +99,6 @@ pub use counters::ConsumerCounts;
 pub(crate) use handlers::{Handlers, Selection, resolve_names};
 pub use options::{ConsumerOptions, OnUnhandled};
 pub(crate) use part::ConsumerPart;
-#[cfg(feature = "sequences")]
-pub(crate) use sequence::check_sequence_table;
 pub(crate) use source::Source;
 pub(crate) use subscription::{Announcement, SUBSCRIPTION, read_consumer_list, register_program};
 pub(crate) use typed::TypedOutbox;

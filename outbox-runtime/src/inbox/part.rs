@@ -119,9 +119,6 @@ impl ConsumerPart {
         loop {
             let registered = async {
                 service.store.check_migrations().await?;
-                #[cfg(feature = "sequences")]
-                super::sequence::check_sequence_table(service, handlers).await?;
-                handlers.check_migrations(service).await?;
                 announce(service, handlers, &self.source, &self.options).await
             };
             let registered = service.unless_lost("registering the consumers", registered);

@@ -10,7 +10,7 @@ use uuid::Uuid;
 use super::context::Context;
 use crate::domain::MessageId;
 use crate::service::{store_read, store_write};
-use crate::store::{Error, JOBS_MIGRATION, RunningMessage};
+use crate::store::{Error, RunningMessage};
 
 const STORING: &str = "storing the running messages";
 /// Maximum number of calls that an instance stores, the oldest first.
@@ -61,7 +61,7 @@ impl Running {
             stored.into_iter().partition(|one| one.instance == instance);
         let has_changed = identities(&stored) != identities(&self.all);
         self.all.extend(others);
-        if has_changed && store_read!(service, STORING, newest_migration())? >= JOBS_MIGRATION {
+        if has_changed {
             self.has_rows = true;
             store_write!(service, STORING, store_running(instance, &own))?;
         }

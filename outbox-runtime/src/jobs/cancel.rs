@@ -52,10 +52,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// [`Error::CancelRefused`], after which the unit of work can continue:
     ///
     /// - The handler's key is not `"{message_id}"`, it has a `sequence`, or another consumer needs its call.
-    /// - This program does not link the handler, or a running instance has another key or call, or an older runtime.
+    /// - This program does not link the handler, or a running instance has another key or call.
     /// - The job's state is [`Unknown`](JobState::Unknown).
     ///
-    /// Also [`Error::NotMigrated`] without migration 24, and the errors of [`savepoint`](Self::savepoint).
+    /// Also the errors of [`savepoint`](Self::savepoint).
     ///
     /// # Cancel safety
     /// See [`UnitOfWork`]. On MySQL, a cancelled call can leave the connection's `innodb_lock_wait_timeout` at 1 s.
@@ -128,8 +128,8 @@ async fn check_stored(
 }
 
 const UNKNOWN: &str = "its state is unknown, because retention has removed it, or its event was replaced or never committed";
-const DIFFERS: &str = "might still run it; if it has an older runtime, or another key or call, try again after the \
-                       deployment; if it has started before migration 24, restart it";
+const DIFFERS: &str = "might still run it; if it has another key or call, try again after the deployment; if it has \
+                       started before the tables were migrated, restart it";
 
 /// Writes the rows, and returns whether the job has begun. `None` means that it is too late, and the caller rolls back.
 async fn write(

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::JobHandle;
 use crate::handler::HandlerRegistration;
 use crate::inbox::resolve_names;
-use crate::store::{Backend, CANCELLATIONS_MIGRATION, Error, JobRow, Session, Store};
+use crate::store::{Backend, Error, JobRow, Session, Store};
 use crate::unit_of_work::Outbox;
 
 const READING: &str = "reading the states of jobs";
@@ -70,10 +70,10 @@ pub(super) struct StoredJob {
 impl<DB: Backend> Outbox<DB> {
     /// Returns the status of each job, in the same order. The [module](crate::jobs) has an example.
     ///
-    /// It works in any process of the service, and needs at most four statements, for any number of jobs.
+    /// It works in any process of the service, and needs at most three statements, for any number of jobs.
     ///
     /// # Errors
-    /// [`Error::NotMigrated`] without migration 24, or an error of the database.
+    /// [`Error::Database`] if the database fails.
     ///
     /// # Cancel safety
     /// Cancel safe: it only reads.
@@ -102,11 +102,7 @@ pub(super) async fn read_jobs(
     connection: &mut dyn Session,
     jobs: &[&JobHandle],
 ) -> Result<Vec<StoredJob>, Error> {
-    let (failed, needed) = (|| Error::database(READING), CANCELLATIONS_MIGRATION);
-    let found = store.newest_migration(connection).await.map_err(failed())?;
-    if found < needed {
-        return Err(Error::NotMigrated { found, needed });
-    }
+    let failed = || Error::database(READING);
     // The list lacks a consumer's new name until a worker has started with it.
     let list = store.consumer_list(connection).await.map_err(failed())?;
     let is_asked = |one: &&HandlerRegistration| jobs.iter().any(|job| job.consumer == one.consumer);

@@ -14,8 +14,6 @@ use crate::service::{Service, store_read, store_write};
 use crate::store::{Backend, Error, MovedPart};
 use crate::unit_of_work::Outbox;
 
-/// The migration with the last table that a move uses.
-const MIGRATION: i64 = 18;
 const MOVING: &str = "moving a consumer";
 
 /// The result of [`Outbox::move_consumer`].
@@ -151,8 +149,8 @@ impl Service {
     }
 
     async fn plan_move(&self, consumer: &str, to: &Self) -> Result<Plan, MoveError> {
-        self.store.require_migration(MIGRATION).await?;
-        to.store.require_migration(MIGRATION).await?;
+        self.store.check_other_service().await?;
+        to.store.check_other_service().await?;
         let ours = store_read!(self, MOVING, consumer_list())?;
         let theirs = store_read!(to, MOVING, consumer_list())?;
         let old = ours.names.stored(consumer);

@@ -20,7 +20,7 @@ use super::external_calls::{ExternalCallsError, Settlement, SettlementReport, Un
 use super::incidents::{IncidentError, IncidentKind, Resolution, Resolved};
 pub use super::inspect::Pause;
 use super::inspect::{ActivityPoint, EventCursor, EventDetails, EventFilter, EventPage};
-use super::inspect::{DatabaseCheck, Finding, KnownNames, Status, supports_operators};
+use super::inspect::{DatabaseCheck, Finding, KnownNames, Status};
 pub use super::mode::Mode;
 pub use super::move_consumer::{MoveError, MoveReport};
 use super::note::Note;
@@ -382,15 +382,6 @@ pub trait Operations: HasService + Debug + Send + Sync {
         self.__service().stored_retention().await
     }
 
-    /// Like [`check_migrations`](Self::check_migrations), but also accepts the tables of older releases on which
-    /// operators can work. Only incidents and the relay need all migrations.
-    async fn check_tables(&self) -> Result<(), Error> {
-        match self.check_migrations().await {
-            Err(Error::NotMigrated { found, .. }) if supports_operators(found) => Ok(()),
-            checked => checked,
-        }
-    }
-
     /// See [`Outbox::check_migrations`].
     async fn check_migrations(&self) -> Result<(), Error> {
         self.__service().store.check_migrations().await
@@ -403,15 +394,6 @@ pub trait Operations: HasService + Debug + Send + Sync {
 
     /// See [`Outbox::migrate`].
     async fn migrate(&self) -> Result<(), Error>;
-
-    /// Like [`migrate`](Self::migrate), for a tool that waits for the end of a backup. It tries only once to get the lock
-    /// for migration 23, and does not warn about that or about a second outbox.
-    ///
-    /// Returns `false` if the table was in use. All other migrations are then applied; call it again after a pause.
-    async fn try_migrate(&self) -> Result<bool, Error> {
-        self.__service().store.check_version().await?;
-        self.__service().store.migrate(Duration::ZERO).await
-    }
 
     /// Finds outbox tables with another schema or prefix, which a tool with a wrong URL was meant to use. The result is
     /// empty if a service has ever used this outbox. It also works without the tables.

@@ -18,8 +18,6 @@ use crate::unit_of_work::Outbox;
 const MAX_WAIT: Duration = Duration::from_secs(10);
 /// Interval of checks whether the instances have confirmed a pause, if there is no signal.
 const POLL: Duration = Duration::from_millis(100);
-/// The migration from which a note can have any action.
-const ANY_ACTION: i64 = 9;
 
 const READING: &str = "reading the pause of a consumer";
 const CHANGING: &str = "pausing or resuming a consumer";
@@ -132,7 +130,6 @@ impl Service {
         mode: Mode,
     ) -> Result<PauseReport, PauseError> {
         let store = &*self.store;
-        store.require_migration(ANY_ACTION).await?;
         let Mode::Apply(note) = mode else {
             let mut connection = self.connection().await?;
             let list = store.consumer_list(&mut *connection).await;

@@ -51,9 +51,6 @@ impl CleanerPart {
     async fn plan(&self) -> Result<Removed, Error> {
         let mut removed = Removed::default();
         for (table, keep) in self.retention.tables() {
-            if !self.has_table(table).await? {
-                continue;
-            }
             let rows = store_read!(
                 self.service,
                 "counting finished rows",

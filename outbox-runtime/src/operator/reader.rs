@@ -213,7 +213,6 @@ impl Service {
         use super::sequences::{SequencesError, StreamFilter};
         let filter = StreamFilter::new().consumer(consumer).waiting();
         match self.list_sequences(&filter, 1).await {
-            Err(SequencesError::Store(Error::NotMigrated { .. })) => Ok(false),
             Err(SequencesError::Store(error)) => Err(error),
             streams => Ok(streams.is_ok_and(|streams| !streams.is_empty())),
         }

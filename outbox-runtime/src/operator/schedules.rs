@@ -132,9 +132,6 @@ impl Service {
         let (mut connection, store) = (self.connection().await?, &*self.store);
         let (connection, from) = (&mut *connection, from.replace('\0', ""));
         let read = async {
-            if !store.has_recurring(connection).await? {
-                return Ok(Vec::new());
-            }
             let now = store.current_time(connection).await?;
             let rows = store.list_recurring(connection, &from, limit).await?;
             let schedules = rows.into_iter().map(|row| self.schedule(row, now));

@@ -19,9 +19,7 @@ use time::OffsetDateTime;
 use super::mode::Mode;
 use super::note::Note;
 use crate::service::{Service, store_read};
-use crate::store::{
-    ConsumerNames, Error, NoteRow, SEQUENCES_MIGRATION, Signal, StreamKey, StreamRequest,
-};
+use crate::store::{ConsumerNames, Error, NoteRow, Signal, StreamKey, StreamRequest};
 
 /// Maximum number of streams in a list, and of the parked messages that are counted for each.
 pub const MAX_LIMIT: u32 = 1_000;
@@ -96,7 +94,7 @@ pub enum SequencesError {
         /// The stream.
         stream: String,
     },
-    /// The database failed, or lacks the migration.
+    /// The database failed.
     #[error(transparent)]
     Store(#[from] Error),
 }
@@ -226,11 +224,9 @@ impl Service {
         Ok(change)
     }
 
-    /// Checks the migration, and reads the names of renamed consumers.
+    /// The names of renamed consumers.
     async fn consumer_names(&self) -> Result<ConsumerNames, Error> {
-        let (service, store) = (self, &*self.store);
-        store.require_migration(SEQUENCES_MIGRATION).await?;
-        let list = store_read!(service, READING, consumer_list())?;
+        let list = store_read!(self, READING, consumer_list())?;
         Ok(list.names)
     }
 }

@@ -10,7 +10,7 @@ use crate::unit_of_work::retry;
 
 /// The text of the errors for a tenant in a service that has none.
 pub(super) const NO_TENANTS: &str = "can't select a tenant, because the tenant header of this service is unknown; select \
-                                     a service that has tenants, or apply migration 19 and start its app";
+                                     a service that has tenants, or start its app";
 
 impl Service {
     /// A failure is only logged, because the app does not need the row.

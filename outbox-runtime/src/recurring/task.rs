@@ -67,8 +67,7 @@ impl RecurringTask {
             .collect()
     }
 
-    /// Returns `None` without the table.
-    async fn query(&self) -> Result<Option<RecurringState>, Error> {
+    async fn query(&self) -> Result<RecurringState, Error> {
         let own = self.fingerprints();
         store_read!(self.service, RAISING, recurring_state(Some(&own)))
     }
@@ -133,9 +132,7 @@ impl Task for RecurringTask {
 
     async fn tick(&mut self) -> Result<Duration, Error> {
         self.declare().await?;
-        let Some(state) = self.query().await? else {
-            return Ok(POLL);
-        };
+        let state = self.query().await?;
         if state.has_rows && self.maintain_at <= Instant::now() {
             // No valid schedule needs it, so a failure must not stop the ticks.
             let pause = match self.maintain().await {

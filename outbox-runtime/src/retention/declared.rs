@@ -112,7 +112,7 @@ pub(crate) struct Declaration {
 }
 
 impl Declaration {
-    /// Makes the first attempt. A failure is only logged, because an app starts without the table.
+    /// Makes the first attempt. A failure is only logged, because the role may lack a privilege on the table.
     pub(crate) async fn make(service: &Service, retention: &Retention) -> Self {
         let mut own = Self {
             service: service.clone(),
@@ -120,35 +120,27 @@ impl Declaration {
             started_at: Instant::now(),
             is_stored: false,
         };
-        let reason = match retry(|| own.store()).await {
-            Ok(true) => {
-                own.is_stored = true;
-                return own;
+        match retry(|| own.store()).await {
+            Ok(()) => own.is_stored = true,
+            Err(error) => {
+                let reason = error_text::of_error(&error);
+                warn!("can't store the retention, so other processes apply their own: {reason}");
             }
-            Ok(false) => "migration 18 is missing; run `outbox migrate`".to_owned(),
-            Err(error) => error_text::of_error(&error),
-        };
-        warn!("can't store the retention, so other processes apply their own: {reason}");
+        }
         own
     }
 
-    /// Returns `false` without the table.
-    async fn store(&self) -> Result<bool, Error> {
+    async fn store(&self) -> Result<(), Error> {
         let (store, failed) = (&*self.service.store, || Error::database(STORING));
         let mut transaction = self.service.begin_with_lock_timeout().await?;
         let connection = transaction.connection();
-        let has_table = store.has_settings(connection).await.map_err(failed())?;
-        if has_table {
-            let declared = store.declare_retention(connection, &self.rows).await;
-            declared.map_err(failed())?;
-            if self.started_at.elapsed() >= MIN_UPTIME {
-                store
-                    .expire_retentions(connection)
-                    .await
-                    .map_err(failed())?;
-            }
+        let declared = store.declare_retention(connection, &self.rows).await;
+        declared.map_err(failed())?;
+        if self.started_at.elapsed() >= MIN_UPTIME {
+            let expired = store.expire_retentions(connection).await;
+            expired.map_err(failed())?;
         }
-        transaction.commit().await.map(|()| has_table)
+        transaction.commit().await
     }
 
     const fn interval(&self) -> Duration {
@@ -174,7 +166,7 @@ impl Task for Declaration {
         self.is_stored = match self.store().await {
             // The start has logged it.
             Err(error) if !self.is_stored && error.lacks_privilege() => false,
-            stored => stored?,
+            stored => stored.map(|()| true)?,
         };
         Ok(self.interval())
     }

@@ -12,7 +12,7 @@ use crate::coordination::lease::Lease;
 use crate::health::HealthHandle;
 use crate::lock::lock;
 use crate::policy::backoff::Backoff;
-use crate::service::{Service, store_read, store_write};
+use crate::service::{Service, store_write};
 use crate::store::{Error, RemovalRequest, RemovalResult, RetentionTable, Role};
 use crate::task::{Runner, Task};
 use crate::telemetry::metrics::REMOVED;
@@ -101,14 +101,7 @@ impl CleanerPart {
     async fn first_steps(&self) -> Result<Vec<RemovalRequest>, Error> {
         let (retention, mut steps) = (self.current().await?, Vec::new());
         for (table, keep) in retention.tables() {
-            let has_cancellations = table == RetentionTable::Inbox
-                && store_read!(
-                    self.service,
-                    "looking for cancelled jobs",
-                    has_cancellations()
-                )?;
             let step = |keep: Keep, spared| RemovalRequest {
-                has_cancellations,
                 table,
                 age: keep.age,
                 floor: i64::from(keep.floor),
@@ -120,7 +113,7 @@ impl CleanerPart {
             if let (RetentionTable::Inbox, Some(long)) = (table, retention.long_lifetime()) {
                 steps.push(step(keep, self.spared_consumers(&retention).await?));
                 steps.push(step(long, Vec::new()));
-            } else if self.has_table(table).await? {
+            } else {
                 steps.push(step(keep, Vec::new()));
             }
         }
@@ -195,7 +188,7 @@ impl CleanerPart {
                 // The role may lack the privilege. Then the next stored position has the id.
                 let _ = self.service.store_lowest_id().await;
             }
-            if request.has_cancellations && removed.inbox > 0 {
+            if table == RetentionTable::Inbox && removed.inbox > 0 {
                 let _ = store_write!(
                     self.service,
                     "removing cancellations",
@@ -208,18 +201,6 @@ impl CleanerPart {
             }
         }
         refusal.map_or(Ok(Some(removed)), Err)
-    }
-
-    /// Whether the table exists. Only the migration for requests is optional.
-    pub(crate) async fn has_table(&self, table: RetentionTable) -> Result<bool, Error> {
-        if table != RetentionTable::Requests {
-            return Ok(true);
-        }
-        store_read!(
-            self.service,
-            "looking for the table of requests",
-            has_request_table()
-        )
     }
 
     async fn remove_finished(&self, request: &mut RemovalRequest) -> Result<RemovalResult, Error> {

@@ -65,7 +65,7 @@ pub(crate) use driver::session::{PooledSession, Session};
 pub(crate) use driver::signal::{Signal, Signals};
 pub(crate) use driver::transaction::{Begin, ServerState, TransactionStore};
 pub(crate) use driver::value::Value;
-pub(crate) use error::{Cause, TRANSACTION_OVER, classify};
+pub(crate) use error::{Cause, TRANSACTION_OVER, classify, unless_denied};
 pub(crate) use error::{ConflictMark, ErrorClass};
 pub use error::{Error, OnceError};
 pub(crate) use inbox::consumer_names::ConsumerNames;
@@ -153,15 +153,8 @@ pub(crate) use postgres::wal::{WalError, WalMessage, WalStream};
 pub(crate) use upkeep::admin::has_word;
 pub(crate) use upkeep::admin::{AdminStore, StoredColumn, StoredIndex, StoredTable};
 pub use upkeep::lease::{HealthReport, LeaseStore, RelayReport, Renewal, Role, UsedList};
-#[cfg(feature = "recurring")]
-pub(crate) use upkeep::migration::RECURRING_MIGRATION;
-#[cfg(feature = "sequences")]
-pub(crate) use upkeep::migration::SEQUENCES_MIGRATION;
+pub(crate) use upkeep::migration::missing_migrations;
 pub use upkeep::migration::{Applied, Migration, MigrationStore};
-pub(crate) use upkeep::migration::{
-    CANCELLATIONS_MIGRATION, DELAYS_MIGRATION, JOBS_MIGRATION, RATES_MIGRATION, REQUESTS_MIGRATION,
-    SUBSCRIPTIONS_MIGRATION, missing_migrations,
-};
 pub(crate) use upkeep::retention::{RemovalRequest, RemovalResult, RetentionStore, RetentionTable};
 pub(crate) use upkeep::settings::{BrokerKind, RetentionRow};
 #[cfg(feature = "testing")]

@@ -191,14 +191,12 @@ async fn next_timer(service: &Service, sagas: &[&str]) -> Result<Option<i64>, Er
     let mut waits = next_timeouts(service, sagas).await?;
     if cfg!(feature = "recurring") {
         let state = store_read!(service, "querying the schedules", recurring_state(None))?;
-        if let Some(state) = state {
-            let now = millis_of_time(
-                state
-                    .now
-                    .saturating_add(service.test_time.calendar_offset()),
-            );
-            waits.extend(state.next_at.map(|next| millis_of_time(next) - now));
-        }
+        let now = millis_of_time(
+            state
+                .now
+                .saturating_add(service.test_time.calendar_offset()),
+        );
+        waits.extend(state.next_at.map(|next| millis_of_time(next) - now));
     }
     Ok(waits.into_iter().min())
 }

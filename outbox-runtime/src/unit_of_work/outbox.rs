@@ -1,7 +1,6 @@
 use std::fmt;
 use std::ops::Deref;
 use std::sync::Arc;
-use std::time::Duration;
 
 use sqlx::Pool;
 use time::OffsetDateTime;
@@ -12,9 +11,6 @@ use crate::clock::Clock;
 use crate::domain::{PropagatedHeaders, Tenants};
 use crate::service::{Service, store_read};
 use crate::store::{self, Backend, Error, Migration, Names, Signal, TypedDriver};
-
-/// How long a starting program tries to get the lock for migration 23.
-const MIGRATION_LOCK_WAIT: Duration = Duration::from_secs(3);
 
 /// The outbox of a service. It begins units of work, and its tables store their events until a relay has
 /// published them.
@@ -136,9 +132,8 @@ impl<DB: Backend> Outbox<DB> {
     /// Creates the outbox tables, or migrates them to the version of this program. Several processes can
     /// call it at the same time.
     ///
-    /// Migration 23 is optional, and needs an exclusive lock on a table. If that table is in use for 3 seconds, as during
-    /// a backup, this method logs a warning and applies only the other migrations. It does the same on MySQL without the
-    /// privilege `ALTER`. A later call applies migration 23, also after newer ones.
+    /// A migration that changes a table needs a lock, which it can't get during a backup. This method then logs what it
+    /// waits for, and tries again for 10 minutes. Running instances continue in that time, and can restart.
     ///
     /// It warns if it creates tables although the service has others, because its [schema](OutboxBuilder::schema) was
     /// added or is missing.
@@ -146,11 +141,11 @@ impl<DB: Backend> Outbox<DB> {
     /// # Errors
     /// [`Error::DatabaseTooOld`] or [`Error::UnsupportedDatabase`] for such a server, [`Error::MigrationsTooNew`] if
     /// the tables are too new for this program, [`Error::OldInstances`] if instances that use tables of format 1
-    /// are running, [`Error::Database`] if the database fails.
+    /// are running, [`Error::Database`] if the database fails, or if the wait for a lock times out.
     ///
     /// # Cancel safety
-    /// All migrations run in one transaction, so a cancelled call applies all of them or none. Only migration 23 gets
-    /// its own if it has to wait. On MySQL, the next call continues.
+    /// All migrations run in one transaction, so a cancelled call applies all of them or none. On MySQL, the next call
+    /// continues.
     pub async fn migrate(&self) -> Result<(), Error> {
         match self.apply_migrations().await {
             Err(error) => Err(self.inner.name_limit(error).await),
@@ -167,13 +162,7 @@ impl<DB: Backend> Outbox<DB> {
                  don't move; give each of its programs the same `.schema(..)`, or none"
             );
         }
-        if !self.inner.store.migrate(MIGRATION_LOCK_WAIT).await? {
-            tracing::warn!(
-                "migration 23 was not applied, because a transaction such as a backup uses `outbox_subscription`; \
-                 consumers wait for each other's backlogs until a later start or `outbox migrate` applies it"
-            );
-        }
-        Ok(())
+        self.inner.store.migrate().await
     }
 
     async fn tables_left_behind(&self) -> Result<Option<String>, Error> {
@@ -203,7 +192,7 @@ impl<DB: Backend> Outbox<DB> {
     /// The SQL of all migrations. Add it to your own migrations if you do not call
     /// [`migrate`](Self::migrate). It does not create a [schema](OutboxBuilder::schema), so create that first.
     pub fn migrations(&self) -> Vec<Migration> {
-        store::missing_migrations::<DB>(self.inner.names(), store::Applied::default())
+        store::missing_migrations::<DB>(self.inner.names(), &store::Applied::default())
     }
 
     /// The SQL of the migrations that this database lacks, which [`migrate`](Self::migrate) would apply.
@@ -220,8 +209,8 @@ impl<DB: Backend> Outbox<DB> {
 
     /// Checks that this program supports the database version and the outbox tables.
     ///
-    /// Tables of a newer release are supported if its migrations allow it. So a release can be rolled back.
-    /// The migrations from 13 on can be missing, because each has a table that only one feature needs.
+    /// It requires all migrations of this program. Tables of a newer release are supported if its migrations allow it, so a
+    /// release can be rolled back.
     ///
     /// # Errors
     /// [`Error::DatabaseTooOld`] or [`Error::UnsupportedDatabase`] for such a server, [`Error::NotMigrated`] if the

@@ -105,6 +105,11 @@ impl TestDatabase for MySql {
         pool.execute(AssertSqlSafe(&*sql)).await.expect(&sql);
     }
 
+    async fn run_untranslated(connection: &mut Self::Connection, sql: &str) {
+        let script = sqlx::raw_sql(sqlx::AssertSqlSafe(sql));
+        script.execute(connection).await.expect(sql);
+    }
+
     async fn number(pool: &Pool<Self>, sql: &str) -> i64 {
         Self::number_in(&mut pool.acquire().await.expect(sql), sql).await
     }

@@ -15,6 +15,7 @@ mod documented_types;
 mod event_statements;
 mod hosted;
 mod log_tailing;
+mod migrations;
 mod notes;
 mod notifications;
 mod old_data;
@@ -26,6 +27,7 @@ mod side_tasks;
 
 #[path = ""]
 mod slow {
+    mod large_migrations;
     pub(crate) mod pgbouncer;
     mod servers;
 }

@@ -30,7 +30,6 @@ on_each_database!(
     #[ci(all)]
     operators_see_a_queue_and_release_it_without_its_limit,
     the_test_kit_does_not_wait,
-    only_a_rate_needs_the_migration,
     a_late_consumer_reads_turns_only_if_it_may_have_a_rate,
 );
 
@@ -367,21 +366,6 @@ async fn the_test_kit_does_not_wait<DB: TestDatabase>(fixture: Fixture<DB>) {
     order(&fixture, 4).await;
     app.handle_all().await.unwrap();
     assert_eq!(provider.counts(), (5, 5));
-}
-
-async fn only_a_rate_needs_the_migration<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let undo = "DROP TABLE inbox_running; DROP TABLE inbox_failure; DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn; DELETE FROM outbox_migration WHERE version >= 21";
-    fixture.run_sql(undo).await;
-    let start = |consumers| {
-        app(&fixture, consumers, &Provider::default())
-            .broker(InProcessBroker::new())
-            .start()
-    };
-    let error = start(&["limited"]).await.unwrap_err().to_string();
-    assert!(error.contains("migration"), "{error}");
-    order(&fixture, 3).await;
-    let _running = start(&["repeat"]).await.unwrap();
-    fixture.wait_for(HANDLED, 3).await;
 }
 
 async fn a_late_consumer_reads_turns_only_if_it_may_have_a_rate<DB: TestDatabase>(

@@ -32,7 +32,6 @@ on_each_database!(
     operators_see_a_failure_event_and_are_advised_to_discard,
     #[ci(all)]
     a_discard_ends_a_call_that_may_repeat,
-    only_a_final_failure_needs_the_migration,
 );
 
 const MAX_PAYLOAD: usize = 10_000;
@@ -385,24 +384,4 @@ async fn a_discard_ends_a_call_that_may_repeat<DB: TestDatabase>(fixture: Fixtur
     discard(&fixture).await;
     let names = async || fixture.texts("SELECT name FROM inbox_call").await;
     eventually!(names().await == ["task.charge"; 2], "{:?}", names().await);
-}
-
-async fn only_a_final_failure_needs_the_migration<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let undo = "DROP TABLE inbox_running; DROP TABLE inbox_failure; DELETE FROM outbox_migration WHERE version >= 22";
-    fixture.run_sql(undo).await;
-    let start = |consumer| {
-        app(&fixture, consumer, RetryPolicy::new())
-            .broker(InProcessBroker::new())
-            .start()
-    };
-    let error = start("finishing").await.unwrap_err().to_string();
-    assert!(error.contains("needs 22"), "{error}");
-    let _running = start("blocking").await.unwrap();
-    raise(&fixture, &[Permanent], false).await;
-    fixture.wait_for(RAISED, 1).await;
-    assert_eq!(
-        list(&fixture, ParkedState::Dead).await[0].failure_event,
-        None
-    );
-    assert_eq!(fixture.outbox.status().await.unwrap().running, []);
 }

@@ -66,20 +66,21 @@ async fn instances_can_migrate_at_once() {
 
 #[tokio::test]
 #[ignore = "needs MySQL"]
-async fn migration_23_waits_for_the_privilege_alter() {
+async fn a_migration_without_the_privilege_alter_fails_and_continues_with_it() {
     let (pool, _) = MySql::create().await;
     let name = format!("user_{}", &uuid::Uuid::new_v4().simple().to_string()[..16]);
     let users = format!("{name}@'%', {name}@localhost");
     let create = AssertSqlSafe(format!("CREATE USER {users}"));
     pool.execute(create).await.unwrap();
     let earlier = "SELECT, INSERT, UPDATE, CREATE, REFERENCES, CREATE VIEW, DROP";
-    for (privileges, expected) in [(earlier, &[23][..]), ("ALTER", &[])] {
+    for (privileges, expected) in [(earlier, &[23, 24][..]), ("ALTER", &[])] {
         let grant = AssertSqlSafe(format!("GRANT {privileges} ON * TO {users}"));
         pool.execute(grant).await.unwrap();
         let options = (*pool.connect_options()).clone().username(&name);
         let outbox = Outbox::new("test", MySqlPool::connect_lazy_with(options));
-        outbox.migrate().await.unwrap();
-        outbox.check_migrations().await.unwrap();
+        let error = outbox.migrate().await.err();
+        let is_denied = format!("{error:?}").contains("ALTER command denied");
+        assert_eq!(is_denied, !expected.is_empty(), "{error:?}");
         let missing = outbox.missing_migrations().await.unwrap();
         assert_eq!(
             Vec::from_iter(missing.iter().map(|one| one.version)),

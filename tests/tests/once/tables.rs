@@ -1,10 +1,10 @@
-//! The migration and the retention of keys.
+//! The retention and the prefix of keys.
 
 use std::time::Duration;
 
 use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
-use outbox_runtime::retention::{Cleaner, Keep, Removed, Retention};
+use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_tests::bank::BankDb;
 use outbox_tests::{Fixture, on_each_database};
 
@@ -12,49 +12,12 @@ use crate::steps::{create_account, deposit, request, stored};
 
 on_each_database!(
     #[ci(all)]
-    only_begin_once_needs_its_migration,
-    #[ci(all)]
     retention_removes_old_keys,
     #[slow]
     a_prefix_separates_the_keys,
 );
 
 const DAY: Duration = Duration::from_secs(24 * 3_600);
-
-async fn only_begin_once_needs_its_migration<DB: BankDb>(fixture: Fixture<DB>) {
-    create_account(&fixture).await;
-    let outbox = &fixture.outbox;
-    let lacks_tables = async || {
-        let findings = outbox.operations().check_database().await.unwrap().findings;
-        let mut codes = findings.iter().map(|finding| &*finding.code);
-        codes.any(|code| ["missing_objects", "not_migrated"].contains(&code))
-    };
-    fixture.run_sql("DROP TABLE outbox_request").await;
-    assert!(lacks_tables().await);
-    let forget =
-        "DROP TABLE inbox_sequence; DROP TABLE outbox_start; DROP TABLE outbox_subscription; DROP TABLE outbox_recurring; DROP TABLE inbox_delay;
-         DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy;
-         DROP TABLE inbox_running; DROP TABLE inbox_failure; DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn;
-        DELETE FROM outbox_migration WHERE version >= 13";
-    fixture.run_sql(forget).await;
-    assert!(!lacks_tables().await);
-
-    let app = App::new(outbox.clone()).without_relay().without_consumers();
-    app.start().await.unwrap().shutdown().await.unwrap();
-    let cleaner = Cleaner::new(outbox.clone(), Retention::for_age(DAY)).unwrap();
-    let estimate = outbox
-        .operations()
-        .purge(Retention::for_age(DAY), Mode::DryRun, &mut |_| ())
-        .await;
-    assert_eq!(estimate.unwrap(), Removed::default());
-    assert_eq!(cleaner.clean_once().await.unwrap(), Removed::default());
-
-    let error = deposit(outbox, &request("k")).await.unwrap_err();
-    let expected = "at migration 12, but this program needs 13; run `Outbox::migrate`";
-    assert!(error.to_string().contains(expected), "{error:?}");
-    outbox.migrate().await.unwrap();
-    assert_eq!(deposit(outbox, &request("k")).await.unwrap(), 1);
-}
 
 async fn retention_removes_old_keys<DB: BankDb>(fixture: Fixture<DB>) {
     create_account(&fixture).await;

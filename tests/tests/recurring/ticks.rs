@@ -387,30 +387,13 @@ async fn mistakes_are_refused<DB: TestDatabase>(fixture: Fixture<DB>) {
     assert!(matches!(without_key, Err(Error::NoBusinessKey { .. })));
     drop(uow);
 
-    fixture
-        .run_sql("DROP TABLE outbox_recurring; DROP TABLE inbox_delay;
-         DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy;
-         DROP TABLE inbox_running; DROP TABLE inbox_failure; DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn; DELETE FROM outbox_migration WHERE version >= 16")
-        .await;
-    let outbox = &Outbox::new("test", fixture.pool.clone());
-    instance(app(outbox, "none"))
-        .await
-        .shutdown()
-        .await
-        .unwrap();
-    assert_eq!(outbox.operations().list_schedules("", 1).await.unwrap(), []);
-    let mut uow = outbox.begin(MessageContext::new()).await.unwrap();
-    let error = uow.raise_every(due("a"), daily()).await;
-    assert!(matches!(error, Err(Error::NotMigrated { needed: 16, .. })));
-    drop(uow);
-    let mut declared = app(outbox, "none").without_relay();
+    let mut declared = app(&fixture.outbox, "none").without_relay();
     for name in ["a", "a", "a/b"] {
         declared = declared.recurring(name, daily(), due("a"));
     }
     let error = declared.start().await.unwrap_err().to_string();
     for part in [
-        "3 problems",
-        "needs 16",
+        "2 problems",
         "ticks.rs",
         "another one has its name",
         "\"a/b\": its name must",

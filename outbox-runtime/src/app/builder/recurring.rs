@@ -10,7 +10,7 @@ use crate::error::error_text;
 use crate::error::problem::Problem;
 use crate::handler::HandlerRegistration;
 use crate::recurring::{Cron, Declared, RecurringTask};
-use crate::store::{Backend, RECURRING_MIGRATION};
+use crate::store::Backend;
 use crate::unit_of_work::retry;
 
 impl<DB: Backend> App<DB> {
@@ -69,26 +69,9 @@ impl<DB: Backend> App<DB> {
 }
 
 impl Setup {
-    pub(super) async fn check_schedules(&self) -> Result<Vec<Problem>, AppError> {
+    pub(super) fn check_schedules(&self) -> Vec<Problem> {
         let problems = self.declared.iter().filter_map(|one| one.as_ref().err());
-        let mut problems = Vec::from_iter(problems.cloned());
-        if !self.declared.is_empty() {
-            match self
-                .service
-                .store
-                .require_migration(RECURRING_MIGRATION)
-                .await
-            {
-                Err(error @ crate::Error::Database { .. }) => {
-                    return Err(AppError::Database(error));
-                }
-                Err(error) => problems.push(Problem::new(format!(
-                    "recurring events can't be stored: {error}"
-                ))),
-                Ok(()) => {}
-            }
-        }
-        Ok(problems)
+        problems.cloned().collect()
     }
 
     /// Stores the declared schedules, and returns the task that raises their ticks.

@@ -236,7 +236,7 @@ impl Setup {
             .await;
         problems.extend(in_database.map_err(AppError::Database)?);
         #[cfg(feature = "recurring")]
-        problems.extend(self.check_schedules().await?);
+        problems.extend(self.check_schedules());
         problems.sort_by_key(Problem::location);
         // The function of an enum is a handler for each of its events, and all have the same problems.
         let mut reported = BTreeSet::new();

@@ -61,9 +61,6 @@ pub(super) async fn check_tables_of_outbox(
         let Some(handlers) = handlers else {
             return Ok(());
         };
-        #[cfg(feature = "sequences")]
-        crate::inbox::check_sequence_table(service, handlers).await?;
-        handlers.check_migrations(service).await?;
         read_consumer_list(service, &handlers.group).await.map(drop)
     };
     match checked.await {

@@ -23,7 +23,7 @@ const COMPARE_EVERY: Duration = Duration::from_secs(30);
 
 impl<DB: Backend> Outbox<DB> {
     pub(crate) async fn stored_routing(&self) -> Result<Option<Routing>, Error> {
-        if let Err(Error::NotMigrated { .. }) = self.check_migrations().await {
+        if let Err(Error::NotMigrated { found: 0, .. }) = self.check_migrations().await {
             return Ok(None);
         }
         self.inner.read_routing().await

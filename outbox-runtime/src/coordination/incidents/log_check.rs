@@ -187,10 +187,7 @@ impl Service {
 
     /// Fails if an event can be below its position without being published.
     pub(crate) async fn require_true_positions(&self) -> Result<(), Error> {
-        match self.check_log(Anchor::default()).await {
-            Err(_) if self.predates_incidents().await => return Ok(()),
-            checked => checked?,
-        };
+        self.check_log(Anchor::default()).await?;
         let mut connection = self.connection().await?;
         for kind in [IncidentKind::ReusedIds, IncidentKind::ReplacedSlot] {
             if let Some(detail) = self

@@ -135,12 +135,6 @@ impl Resolution {
 }
 
 impl Service {
-    /// Whether the tables are older than migration 9, which stores incidents. Operators can still work on them.
-    pub(crate) async fn predates_incidents(&self) -> bool {
-        let checked = self.store.check_migrations().await;
-        matches!(checked, Err(Error::NotMigrated { found: 1 | 8, .. }))
-    }
-
     pub(crate) async fn read_incident(
         &self,
         connection: &mut dyn Session,

@@ -1,7 +1,6 @@
 //! The handlers of this program, and the consumers of all programs of the service (`known_consumers.rs`).
 
 mod known_consumers;
-mod migrations;
 mod missing_handlers;
 mod release;
 mod renames;

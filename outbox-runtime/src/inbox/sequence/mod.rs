@@ -18,15 +18,12 @@ use self::rules::{Obstacle, Position, has_expired};
 use super::context::Context;
 use super::effect::Effect;
 use super::failure::{EarlyMessage, Failure, FailureCause};
-use super::handlers::{Handler, Handlers};
+use super::handlers::Handler;
 use super::keys::KeyedMessage;
 use crate::domain::Message;
 use crate::handler::{FailureKind, SequenceRule};
-use crate::service::{Service, WriteTransaction};
-use crate::store::{
-    Driver, Error, MessageToPark, ParkResult, ParkedFailure, SEQUENCES_MIGRATION, Session,
-    StreamKey,
-};
+use crate::service::WriteTransaction;
+use crate::store::{Driver, Error, MessageToPark, ParkResult, ParkedFailure, Session, StreamKey};
 use crate::unit_of_work::WrittenChanges;
 
 const CHECKING: &str = "checking the sequence of a message";
@@ -188,19 +185,4 @@ pub(super) fn batch_order(handler: Handler, message: &Message) -> Option<(String
     let position = catch_unwind(AssertUnwindSafe(|| Position::of(rule, handler, message)));
     let position = position.ok()?.ok()?;
     Some((position.stream, position.number))
-}
-
-/// Checks that the table of streams exists, if a handler needs it.
-///
-/// # Errors
-/// [`Error::NotMigrated`], or an error of the database.
-pub(crate) async fn check_sequence_table(
-    service: &Service,
-    handlers: &Handlers,
-) -> Result<(), Error> {
-    if handlers.registrations().all(|one| one.sequence().is_none()) {
-        return Ok(());
-    }
-    let store = &*service.store;
-    store.require_migration(SEQUENCES_MIGRATION).await
 }

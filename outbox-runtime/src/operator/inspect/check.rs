@@ -139,7 +139,6 @@ impl Service {
         let migrate = format!("outbox migrate {}", option("--service", self.name()));
         let (code, problem, remedy) = match self.store.check_migrations().await {
             Ok(()) if missing.is_empty() => return self.check_shards().await,
-            Ok(()) if self.are_optional(missing).await? => return self.check_shards().await,
             Ok(()) => (
                 "missing_objects",
                 format!("missing tables or indexes: {}", missing.join(", ")),
@@ -151,16 +150,10 @@ impl Service {
                 "the database has no outbox tables".to_owned(),
                 format!("check `outbox_schema` and `outbox_prefix` in the URL, or run `{migrate}`"),
             ),
-            Err(Error::NotMigrated { found, needed }) if supports_operators(found) => {
-                let problem = format!(
-                    "the tables are at migration {found}; an app of this release needs {needed}"
-                );
-                return Ok(Some(Finding::warning("not_migrated", problem, migrate)));
-            }
             Err(Error::NotMigrated { found, needed }) => (
                 "not_migrated",
                 format!("the tables are at migration {found}, but this program needs {needed}"),
-                migrate,
+                format!("run `{migrate}`, or use the command of the service's version"),
             ),
             Err(Error::MigrationsTooNew { found, known, .. }) => (
                 "tables_too_new",
@@ -177,13 +170,6 @@ impl Service {
         Ok(Some(Finding::critical(code, problem, remedy)))
     }
 
-    /// Whether these objects belong to migrations that are not applied. Those are optional if the program can start.
-    async fn are_optional(&self, objects: &[String]) -> Result<bool, Error> {
-        let migrations = self.store.missing_migrations().await?;
-        let is_pending = |name: &String| migrations.iter().any(|one| creates(&one.sql, name));
-        Ok(objects.iter().all(is_pending))
-    }
-
     async fn check_shards(&self) -> Result<Option<Finding>, Error> {
         let shards = store_read!(self, CHECKING, list_shards())?;
         let is_missing = |number: &i16| shards.iter().all(|(shard, ..)| shard != number);
@@ -195,19 +181,6 @@ impl Service {
             format!("insert their numbers into {table}; their stored events are then published again"),
         )))
     }
-}
-
-/// Whether operators can work on tables at this older migration. Only apps, relays and incidents need the later ones.
-pub(crate) const fn supports_operators(migration: i64) -> bool {
-    matches!(migration, 1 | 8 | 9 | 11)
-}
-
-/// Whether the SQL of a migration creates the object with this name.
-fn creates(sql: &str, name: &str) -> bool {
-    let mut statements = sql
-        .lines()
-        .filter(|line| line.starts_with("CREATE ") || line.starts_with("    INDEX "));
-    statements.any(|line| line.split([' ', '"', '`']).any(|word| word == name))
 }
 
 fn finding(row: FindingRow) -> Finding {

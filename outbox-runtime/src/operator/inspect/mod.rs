@@ -27,7 +27,6 @@ pub mod text;
 
 pub use activity::ActivityPoint;
 pub use backlogs::ConsumerBacklog;
-pub(super) use check::supports_operators;
 pub use check::{DatabaseCheck, TableSize};
 pub use consumer_activity::ConsumerActivity;
 pub use consumers::{ConsumerStatus, HandlerState, HandlerStatus, ParkedCounts};

@@ -190,10 +190,7 @@ impl Service {
         let mut status = status.map_err(Error::database(READING))?;
         let incidents = self.open_incidents(&mut *connection).await;
         drop(connection);
-        match incidents {
-            Err(_) if self.predates_incidents().await => {}
-            incidents => status.incidents = incidents.map_err(Error::database(READING))?,
-        }
+        status.incidents = incidents.map_err(Error::database(READING))?;
         if status.incidents.iter().any(|one| one.detected_at.is_none()) {
             self.try_to_store_reused_ids().await;
         }

@@ -47,11 +47,8 @@ impl Service {
         let (mut connection, store) = (self.connection().await?, &*self.store);
         let tenants = self.known_tenants(&mut *connection).await.map_err(failed)?;
         let tenants = tenants.ok_or(ScheduleError::NoTenants)?;
-        let has_table = store
-            .has_recurring(&mut *connection)
-            .await
-            .map_err(failed)?;
-        let (mut names, mut next) = (Vec::new(), has_table.then(String::new));
+        let mut names = Vec::new();
+        let mut next = Some(String::new());
         while let Some(from) = next {
             let rows = store.recurring_tenants(&mut *connection, &tenants, &from, CHUNK + 1);
             let rows = rows.await.map_err(failed)?;

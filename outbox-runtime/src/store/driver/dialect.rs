@@ -3,7 +3,6 @@
 use std::future::Future;
 use std::ops::Deref;
 use std::sync::Arc;
-use std::sync::atomic::AtomicBool;
 
 use futures_util::TryStreamExt;
 use futures_util::stream::BoxStream;
@@ -25,8 +24,6 @@ pub struct Store {
     pub(crate) facts: KnownFacts,
     /// The statements that let a role read this outbox. Empty for a database without roles.
     pub(crate) reader_grants: String,
-    /// Set when the table of the schedules was found.
-    pub(in crate::store) has_recurring: AtomicBool,
 }
 
 impl Store {
@@ -36,7 +33,6 @@ impl Store {
             sql,
             facts: KnownFacts::default(),
             reader_grants: String::new(),
-            has_recurring: AtomicBool::new(false),
         }
     }
 }

@@ -64,15 +64,14 @@ pub trait Driver: Steps + Deref<Target = Store> + Send + Sync {
     async fn end_process(&self, process: i32) -> SqlResult<()>;
     async fn keeps_prepared_statements(&self) -> Result<bool, Error>;
     async fn check_version(&self) -> Result<(), Error>;
-    /// Returns `false` if migration 23 has not got its lock within `lock_wait`.
-    async fn migrate(&self, lock_wait: Duration) -> Result<bool, Error>;
+    async fn migrate(&self) -> Result<(), Error>;
     /// Checks the migrations, and does the part of an upgrade from format 1 that SQL can't do. Returns whether the
     /// tables had that format.
     async fn complete_upgrade(&self) -> Result<bool, Error>;
     async fn read_applied(&self) -> Result<Applied, Error>;
     async fn missing_migrations(&self) -> Result<Vec<Migration>, Error>;
     async fn check_migrations(&self) -> Result<(), Error>;
-    async fn require_migration(&self, needed: i64) -> Result<(), Error>;
+    async fn check_other_service(&self) -> Result<(), Error>;
 }
 
 #[async_trait]
@@ -169,13 +168,17 @@ impl<DB: Backend<Connection: Sync>> Driver for TypedDriver<DB> {
         DB::check_version(&self.pool).await
     }
 
-    async fn migrate(&self, lock_wait: Duration) -> Result<bool, Error> {
-        let has_lock = self.store.migrate(&self.pool, lock_wait).await?;
-        self.complete_upgrade().await.map(|_| has_lock)
+    async fn migrate(&self) -> Result<(), Error> {
+        self.store.migrate(&self.pool).await?;
+        self.complete_upgrade().await.map(drop)
     }
 
     async fn complete_upgrade(&self) -> Result<bool, Error> {
-        let was_format_1 = self.store.check_migrations(&self.pool).await?.was_format_1;
+        let was_format_1 = self
+            .store
+            .check_migrations(&self.pool)
+            .await?
+            .was_format_1();
         if was_format_1 {
             self.store.complete_upgrade(&self.pool).await?;
         }
@@ -187,18 +190,16 @@ impl<DB: Backend<Connection: Sync>> Driver for TypedDriver<DB> {
     }
 
     async fn missing_migrations(&self) -> Result<Vec<Migration>, Error> {
-        Ok(missing_migrations::<DB>(
-            &self.names,
-            self.read_applied().await?.for_migrating()?,
-        ))
+        let applied = self.read_applied().await?.for_migrating()?;
+        Ok(missing_migrations::<DB>(&self.names, &applied))
     }
 
     async fn check_migrations(&self) -> Result<(), Error> {
         self.store.check_migrations(&self.pool).await.map(drop)
     }
 
-    async fn require_migration(&self, needed: i64) -> Result<(), Error> {
-        self.store.require_migration(&self.pool, needed).await
+    async fn check_other_service(&self) -> Result<(), Error> {
+        self.store.check_other_service(&self.pool).await
     }
 }
 

@@ -38,7 +38,7 @@ statements! {
     incident_see_all move_calls_read move_calls_write move_discarded_read move_keys_read move_keys_write move_missing
     move_removed_read move_removed_write move_sagas_read move_sagas_write move_state move_streams_read move_streams_write
     pause_add pause_end pause_instances replay_held replay_release replay_state running_add running_clear running_read
-    cancel_begin cancel_call cancel_finish cancel_kept cancel_limit cancel_none cancel_read cancel_remove cancel_unlimit
+    cancel_begin cancel_call cancel_finish cancel_kept cancel_limit cancel_read cancel_remove cancel_unlimit
     handlers_differ handlers_store job_events job_lock_running job_states
     #[cfg(feature = "sequences")] sequence_advance
     #[cfg(feature = "sequences")] sequence_early
@@ -58,9 +58,9 @@ statements! {
     backlog event_last_id inbox_missing inbox_times incident_close incident_open incident_read incident_see
     log_doubtful log_rewind log_state log_trimmed subscribers_end subscribers_read subscribers_record
     subscribers_relays subscription_above subscription_add subscription_advance subscription_ahead subscription_take_over
-    subscription_complete subscription_consumers subscription_exists subscription_first subscription_forget
+    subscription_complete subscription_consumers subscription_first subscription_forget
     subscription_join subscription_joined subscription_list subscription_lock subscription_lowest
-    subscription_positions subscription_rewind subscription_start subscription_state subscription_unread
+    subscription_positions subscription_rewind subscription_start subscription_state subscription_unread subscription_used
     // parking/sql/
     audit_calls audit_runs audit_subjects count_rows note_add now park_events parked_attempts parked_candidates
     parked_cause_times parked_content parked_errors parked_gone_lanes parked_lanes parked_list parked_next_cause
@@ -68,8 +68,8 @@ statements! {
     failure_add failure_final failure_read failure_recent failure_remove parked_finish
     #[cfg(feature = "metrics")] parked_oldest_dead
     // upkeep/sql/
-    broker_forget broker_read broker_relays broker_store format_1_causes format_1_leases format_1_set_causes
-    lease_begin lease_end migration_columns migration_newest migration_schemas migrations_applied partition_add
+    broker_forget broker_read broker_relays broker_store format_1_causes format_1_leases format_1_migrations format_1_set_causes
+    lease_begin lease_end migration_columns migration_blockers migration_schemas migrations_applied partition_add
     partition_acquire partition_release partition_vacant recent_event_types relay_acquire relay_release relay_vacant request_count
     retention_calls retention_count retention_declare retention_declared retention_discarded retention_expire
     retention_inbox retention_journal retention_notes retention_outbox retention_requests retention_sagas

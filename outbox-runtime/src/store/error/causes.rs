@@ -4,6 +4,7 @@ use sqlx::error::DatabaseError;
 
 use super::{Cause, Error, OnceError, TRANSACTION_OVER, classify};
 use crate::error::error_text::duplicate_key;
+use crate::store::driver::render::OBJECTS;
 
 /// The error message of a statement whose [`Anchor`](crate::store::Anchor) does not match.
 pub(in crate::store) const LOG_CHANGED: &str = "the outbox has changed since the relay read it";
@@ -17,14 +18,26 @@ fn split_key(operation: &str) -> Option<(&str, &str)> {
     operation.strip_prefix(WRITING_KEY)?.split_once("` of ")
 }
 
-pub(super) fn describe_operation(operation: &str) -> String {
+pub(super) fn describe_operation(operation: &str, source: &sqlx::Error) -> String {
     match split_key(operation) {
         Some((key, aggregate_type)) => format!(
             "the unique key `{key}` is taken by another {aggregate_type}; choose another value, or load that one with \
              `find_by`"
         ),
+        None if lacks_outbox_table(source) => format!(
+            "the outbox tables are missing or outdated (found while {operation}); run `Outbox::migrate` or `outbox \
+             migrate`, or check the schema and the prefix"
+        ),
         None => format!("the database failed while {operation}"),
     }
+}
+
+/// A process without an app has no startup check, so any statement can be the first to find that. The tables of the user
+/// have another remedy, and no database reports the name apart from its message.
+fn lacks_outbox_table(error: &sqlx::Error) -> bool {
+    let is_ours =
+        |error: &dyn DatabaseError| OBJECTS.iter().any(|name| error.message().contains(name));
+    classify(error).cause == Cause::MissingTable && error.as_database_error().is_some_and(is_ours)
 }
 
 impl Error {

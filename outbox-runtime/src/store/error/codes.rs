@@ -41,6 +41,8 @@ pub(crate) enum Cause {
     ConnectionLimit,
     /// The role lacks a privilege.
     NoPrivilege,
+    /// A statement names a table or a column that does not exist.
+    MissingTable,
     Other,
 }
 
@@ -93,6 +95,14 @@ pub(crate) fn classify(error: &sqlx::Error) -> ErrorClass {
     ErrorClass {
         cause,
         is_transient,
+    }
+}
+
+/// The result of a read that a role may do without. It is empty if the role lacks the privilege.
+pub(crate) fn unless_denied<T: Default>(read: Result<T, sqlx::Error>) -> Result<T, sqlx::Error> {
+    match read {
+        Err(error) if classify(&error).cause == Cause::NoPrivilege => Ok(T::default()),
+        read => read,
     }
 }
 

@@ -13,7 +13,7 @@ pub(crate) use codes::ErrorClass;
 pub(crate) use codes::TRANSACTION_OVER;
 #[cfg(any(feature = "sqlx-postgres", feature = "sqlx-mysql"))]
 pub(super) use codes::of_sqlstate;
-pub(crate) use codes::{Cause, classify};
+pub(crate) use codes::{Cause, classify, unless_denied};
 pub(crate) use conflict::ConflictMark;
 pub use once::OnceError;
 pub use variants::Error;

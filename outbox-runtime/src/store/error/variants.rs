@@ -350,7 +350,7 @@ pub enum Error {
          run `Outbox::migrate` or the SQL of `Outbox::missing_migrations`, or check the schema and the prefix"
     )]
     NotMigrated {
-        /// The newest applied migration; 0 for an empty database.
+        /// The migration up to which all are applied; 0 for an empty database.
         found: i64,
         /// The migration that this program needs.
         needed: i64,
@@ -489,7 +489,7 @@ pub enum Error {
         seconds: u64,
     },
     /// The database returned an error or could not be reached. See also [`taken_key`](Self::taken_key).
-    #[error("{}", causes::describe_operation(.operation))]
+    #[error("{}", causes::describe_operation(.operation, .source))]
     Database {
         /// The failed operation, such as "loading an aggregate".
         operation: &'static str,

@@ -6,10 +6,7 @@ use std::time::Duration;
 use uuid::Uuid;
 
 use crate::store::driver::millis::{delay_millis, from_millis};
-use crate::store::upkeep::migration::DELAYS_MIGRATION;
-use crate::store::{
-    ConsumerList, RATES_MIGRATION, RunningMessage, Session, SqlResult, Store, Value, own_lane,
-};
+use crate::store::{ConsumerList, RunningMessage, Session, SqlResult, Store, Value, own_lane};
 
 /// A longer delay is checked for a rate limit. So a consumer that keeps up costs no further statements.
 const RATE_CHECK_MILLIS: i64 = 10_000;
@@ -39,14 +36,11 @@ impl Store {
         self.sql.delay_expire.query().run(connection).await
     }
 
-    /// The current delays at the broker. Empty without the table.
+    /// The current delays at the broker.
     pub(crate) async fn broker_delays(
         &self,
         connection: &mut dyn Session,
     ) -> SqlResult<BTreeMap<String, Duration>> {
-        if self.newest_migration(connection).await? < DELAYS_MIGRATION {
-            return Ok(BTreeMap::new());
-        }
         let rows: Vec<(String, i64)> = self.sql.delay_current.query().all(connection).await?;
         Ok(rows
             .into_iter()
@@ -60,9 +54,6 @@ impl Store {
         connection: &mut dyn Session,
         first: i64,
     ) -> SqlResult<Vec<(i64, String, i64)>> {
-        if self.newest_migration(connection).await? < DELAYS_MIGRATION {
-            return Ok(Vec::new());
-        }
         self.sql.delay_history.bind(first).all(connection).await
     }
 
@@ -96,7 +87,6 @@ impl Store {
         let mut millis: Option<i64> = query(false).one(connection).await?;
         if may_have_rate
             && millis > Some(RATE_CHECK_MILLIS)
-            && self.newest_migration(connection).await? >= RATES_MIGRATION
             && self.has_turns(connection, consumer).await?
         {
             millis = query(true).one(connection).await?;

@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use crate::store::driver::millis::from_millis;
 use crate::store::driver::row::{FromRow, RowReader};
-use crate::store::{AwaitedMessage, Session, SqlResult, Store, Value};
+use crate::store::{AwaitedMessage, Session, SqlResult, Store, Value, unless_denied};
 
 /// A row of `job_states.sql`.
 pub(crate) struct JobRow {
@@ -41,13 +41,6 @@ pub(crate) struct HandlerRow {
 }
 
 impl Store {
-    /// Whether this role can see the tables of migration 24.
-    pub(crate) async fn has_cancellations(&self, connection: &mut dyn Session) -> SqlResult<bool> {
-        let table = Value::Table(&self.names, "inbox_cancellation");
-        let query = self.sql.migration_columns.bind(table);
-        query.has_rows(connection).await
-    }
-
     pub(crate) async fn job_rows(
         &self,
         connection: &mut dyn Session,
@@ -72,16 +65,12 @@ impl Store {
         Ok(rows.map(|(id, due)| (id, due.map(from_millis))).collect())
     }
 
-    /// Without its table, it stores nothing.
     pub(crate) async fn store_handlers(
         &self,
         connection: &mut dyn Session,
         instance: Uuid,
         rows: &[HandlerRow],
     ) -> SqlResult<()> {
-        if !self.has_cancellations(connection).await? {
-            return Ok(());
-        }
         let texts = |get: fn(&HandlerRow) -> _| Value::texts(rows.iter().map(get));
         let flags = |get: fn(&HandlerRow) -> _| Value::Booleans(rows.iter().map(get).collect());
         let rows = Value::Rows(vec![
@@ -164,10 +153,10 @@ impl Store {
         connection: &mut dyn Session,
         ids: &[Uuid],
     ) -> SqlResult<Vec<(String, Uuid)>> {
-        if ids.is_empty() || !self.has_cancellations(connection).await? {
+        if ids.is_empty() {
             return Ok(Vec::new());
         }
-        self.sql.cancel_read.bind(ids).all(connection).await
+        unless_denied(self.sql.cancel_read.bind(ids).all(connection).await)
     }
 
     /// Removes the cancellations whose keys retention has removed.
@@ -181,11 +170,11 @@ impl Store {
         connection: &mut dyn Session,
         ids: &[i64],
     ) -> SqlResult<Vec<i64>> {
-        if ids.is_empty() || !self.has_cancellations(connection).await? {
+        if ids.is_empty() {
             return Ok(Vec::new());
         }
         let query = self.sql.job_lock_running.bind(ids);
-        query.all(connection).await
+        unless_denied(query.all(connection).await)
     }
 }
 

@@ -8,7 +8,7 @@ use uuid::Uuid;
 
 use crate::domain::MessageId;
 use crate::store::driver::row::{FromRow, RowReader};
-use crate::store::{JOBS_MIGRATION, Session, SqlResult, Store, from_millis};
+use crate::store::{Session, SqlResult, Store, from_millis};
 
 /// A message whose handler or external call has been running for more than 5 seconds, in the
 /// [`Status`](crate::inspect::Status).
@@ -48,14 +48,10 @@ impl RunningMessage {
 
 /// Running messages. Consumers have their stored names.
 impl Store {
-    /// Empty without the table.
     pub(crate) async fn running_messages(
         &self,
         connection: &mut dyn Session,
     ) -> SqlResult<Vec<RunningMessage>> {
-        if self.newest_migration(connection).await? < JOBS_MIGRATION {
-            return Ok(Vec::new());
-        }
         self.sql.running_read.query().all(connection).await
     }
 

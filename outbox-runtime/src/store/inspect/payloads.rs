@@ -32,9 +32,6 @@ impl Store {
         before: i64,
     ) -> SqlResult<Vec<StoredPayload>> {
         if table == "recurring" {
-            if !self.has_recurring(connection).await? {
-                return Ok(Vec::new());
-            }
             let query = self
                 .sql
                 .recurring_payloads

@@ -57,11 +57,6 @@ impl Store {
         self.sql.server_info.query().one(connection).await
     }
 
-    /// The number of the newest applied migration.
-    pub(crate) async fn newest_migration(&self, connection: &mut dyn Session) -> SqlResult<i64> {
-        self.sql.migration_newest.query().one(connection).await
-    }
-
     /// The names under which the service has used its tables: its group, and that in its newest event.
     pub(crate) async fn stored_service_names(
         &self,

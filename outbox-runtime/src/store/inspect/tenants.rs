@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use crate::domain::{SCHEDULE_TYPE, Tenants};
 use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::log::stored_message::read_headers;
-use crate::store::upkeep::migration::TENANCY_MIGRATION;
-use crate::store::{Cause, Session, SqlResult, Store, classify};
+use crate::store::{Session, SqlResult, Store, unless_denied};
 
 /// A row of `parked_headers.sql`.
 struct ParkedHeaders {
@@ -22,14 +21,8 @@ impl Store {
         &self,
         connection: &mut dyn Session,
     ) -> SqlResult<Option<Tenants>> {
-        let row: SqlResult<Option<(String, _)>> = match self.newest_migration(connection).await {
-            Ok(TENANCY_MIGRATION..) => self.sql.tenancy_read.query().optional(connection).await,
-            other => other.map(|_| None),
-        };
-        let row = match row {
-            Err(error) if classify(&error).cause == Cause::NoPrivilege => None,
-            row => row?,
-        };
+        let row = self.sql.tenancy_read.query().optional(connection).await;
+        let row: Option<(String, _)> = unless_denied(row)?;
         Ok(row.map(|(header, default)| Tenants {
             default,
             ..Tenants::header(header)
@@ -41,9 +34,6 @@ impl Store {
         connection: &mut dyn Session,
         tenants: &Tenants,
     ) -> SqlResult<()> {
-        if self.newest_migration(connection).await? < TENANCY_MIGRATION {
-            return Ok(());
-        }
         let query = self.sql.tenancy_store.bind(&tenants.header);
         query.bind(&tenants.default).run(connection).await
     }

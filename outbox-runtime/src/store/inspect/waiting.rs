@@ -42,10 +42,8 @@ impl Store {
     ) -> SqlResult<Vec<Sample>> {
         let query = self.sql.waiting_samples.bind(MAX_SAMPLED);
         let mut samples = query.all(connection).await?;
-        if self.has_recurring(connection).await? {
-            let query = self.sql.recurring_samples.bind(MAX_SAMPLED);
-            samples.extend(query.all::<Sample>(connection).await?);
-        }
+        let query = self.sql.recurring_samples.bind(MAX_SAMPLED);
+        samples.extend(query.all::<Sample>(connection).await?);
         Ok(samples)
     }
 
@@ -56,10 +54,8 @@ impl Store {
     ) -> SqlResult<Vec<HeaderRows>> {
         let query = self.sql.tenant_rows.bind(MAX_HEADERS);
         let mut rows = query.all(connection).await?;
-        if self.has_recurring(connection).await? {
-            let query = self.sql.tenant_schedules.bind(MAX_HEADERS);
-            rows.extend(query.all::<HeaderRows>(connection).await?);
-        }
+        let query = self.sql.tenant_schedules.bind(MAX_HEADERS);
+        rows.extend(query.all::<HeaderRows>(connection).await?);
         Ok(rows)
     }
 

@@ -138,20 +138,16 @@ impl Ahead {
 pub(crate) struct PartitionPositions {
     pub(crate) partition: i16,
     pub(crate) ahead: Ahead,
-    /// Whether the table has the column.
-    pub(crate) can_separate: bool,
 }
 
 impl FromRow for PartitionPositions {
     fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (partition, epoch, position, text): (_, _, _, Option<String>) = row.read()?;
-        let stored = text.as_deref().map(serde_json::from_str::<Ahead>);
+        let (partition, epoch, position, text): (_, _, _, String) = row.read()?;
+        let stored = serde_json::from_str::<Ahead>(&text).ok();
         let counts = |one: &Ahead| one.epoch == epoch && one.is_apart() && one.lowest() == position;
         Ok(Self {
             partition,
-            ahead: (stored.and_then(Result::ok).filter(counts))
-                .unwrap_or_else(|| Ahead::together(epoch, position)),
-            can_separate: text.is_some(),
+            ahead: (stored.filter(counts)).unwrap_or_else(|| Ahead::together(epoch, position)),
         })
     }
 }

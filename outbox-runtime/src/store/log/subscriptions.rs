@@ -8,6 +8,7 @@ use crate::store::driver::query::{Query, Statement};
 use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::{
     Ahead, Anchor, PartitionPositions, Session, ShardSet, ShardState, SqlResult, Store, Value,
+    unless_denied,
 };
 
 /// The number of partitions. `subscription_*.sql` have their number of shards too.
@@ -58,8 +59,6 @@ pub(crate) struct PartitionRow {
     pub(crate) epoch: i64,
     pub(crate) position: i64,
     pub(crate) ahead: Ahead,
-    /// Whether the table can store `ahead`.
-    pub(crate) can_separate: bool,
     pub(crate) has_joined: bool,
     pub(crate) is_forgotten: bool,
     /// Identifies the database of the group.
@@ -71,18 +70,13 @@ pub(crate) struct PartitionRow {
 
 impl FromRow for PartitionRow {
     fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let PartitionPositions {
-            partition,
-            ahead,
-            can_separate,
-        } = row.read()?;
+        let PartitionPositions { partition, ahead } = row.read()?;
         let (state, inbox, relay_position, has_gap): (String, _, _, _) = row.read()?;
         Ok(Self {
             partition,
             epoch: ahead.epoch,
             position: ahead.lowest(),
             ahead,
-            can_separate,
             has_joined: state == "joined",
             is_forgotten: state == "forgotten",
             inbox,
@@ -109,16 +103,10 @@ pub(crate) struct Progress {
 /// A row of `subscription_list.sql`: whether it runs, the ids above its position, and their age in milliseconds.
 pub(crate) type ReaderRow = (ReaderName, bool, i64, Option<i64>);
 
-/// Most of these need the migration of the subscriptions.
 impl Store {
-    /// Whether the outbox can have subscriptions.
+    /// Whether a `DatabaseBroker` has ever read this outbox. Until then, a role needs no privileges on the subscriptions.
     pub(crate) async fn has_subscriptions(&self, connection: &mut dyn Session) -> SqlResult<bool> {
-        let table = Value::Table(&self.names, "outbox_start");
-        self.sql
-            .subscription_exists
-            .bind(table)
-            .one(connection)
-            .await
+        unless_denied(self.sql.subscription_used.query().one(connection).await)
     }
 
     /// Stores where new groups start, unless that is known. Returns `false` if parked events of the relay prevent it.
@@ -300,10 +288,7 @@ impl Store {
         let query = self.sql.subscription_forget.bind(name).bind(can_be_group);
         Ok(self.has_subscriptions(connection).await? && query.count_changes(connection).await? > 0)
     }
-}
 
-/// These also work without the migration.
-impl Store {
     pub(crate) async fn readers(&self, connection: &mut dyn Session) -> SqlResult<Vec<ReaderRow>> {
         match self.has_subscriptions(connection).await? {
             true => self.sql.subscription_list.query().all(connection).await,

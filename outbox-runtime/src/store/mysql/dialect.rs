@@ -136,6 +136,7 @@ impl Dialect for MySql {
             LOCK_TIMEOUT | LOCK_NOWAIT => (Cause::LockTimeout, true),
             1290 | 1792 | 1836 => (Cause::ReadOnly, true),
             1021 | 1114 => (Cause::DiskFull, true),
+            1054 | 1146 => (Cause::MissingTable, false),
             1044 | 1142 | 1143 | 1227 => (Cause::NoPrivilege, false),
             1040 | 1203 | 1226 => (Cause::ConnectionLimit, true),
             // The server has too many prepared statements; the statement was interrupted, has timed out, or has met a

@@ -2,10 +2,7 @@ use sqlx::mysql::{MySql, MySqlConnection};
 use sqlx::{Executor, Pool};
 
 use crate::store::driver::row::decode;
-use crate::store::upkeep::migration::render_migration;
-use crate::store::{
-    Cause, Dialect, Error, MigrationStore, Names, SqlResult, TransactionStore, classify,
-};
+use crate::store::{Dialect, Error, MigrationStore, Names, SqlResult, TransactionStore};
 
 const CHECKING: &str = "checking the server and its connections";
 
@@ -44,42 +41,23 @@ impl MigrationStore for MySql {
     /// That format never existed here.
     const UPGRADE_OF_FORMAT_1: &'static str = "";
 
-    /// The lock ends with the connection.
-    async fn begin_migration(connection: &mut MySqlConnection, names: &Names) -> SqlResult<()> {
+    const BEFORE_BACKLOGS: Option<&'static str> = Some(include_str!("sql/backlogs_prepare.sql"));
+
+    /// The lock and the limit end with the connection.
+    async fn begin_migration(connection: &mut MySqlConnection, names: &Names) -> SqlResult<bool> {
         let lock = sqlx::query(include_str!("sql/migration_lock.sql"))
             .bind(names.schema())
             .bind(names.schema());
-        let (is_locked, has_schema): (bool, bool) = decode(&connection.fetch_one(lock).await?)?;
-        if !is_locked {
-            let text =
-                "another migration has been running for 10 minutes; wait for it, and migrate again";
-            return Err(sqlx::Error::Io(std::io::Error::new(
-                std::io::ErrorKind::TimedOut,
-                text,
-            )));
+        let (is_alone, has_schema): (bool, bool) = decode(&connection.fetch_one(lock).await?)?;
+        if !is_alone {
+            return Ok(false);
         }
-        match names.schema().filter(|_| !has_schema).map(Self::quote_name) {
-            Some(schema) => {
-                Self::run(
-                    connection,
-                    format!("CREATE DATABASE IF NOT EXISTS {schema}"),
-                )
-                .await
-            }
-            None => Ok(()),
+        if let Some(schema) = names.schema().filter(|_| !has_schema).map(Self::quote_name) {
+            let create = format!("CREATE DATABASE IF NOT EXISTS {schema}");
+            Self::run(connection, create).await?;
         }
-    }
-
-    async fn prepare_backlogs(connection: &mut MySqlConnection, names: &Names) -> SqlResult<bool> {
-        let sql = render_migration::<Self>(names, include_str!("sql/backlogs_prepare.sql"));
-        let added = Self::run(connection, sql).await;
-        // `BEGIN` has saved the former limit.
-        let restore = "SET lock_wait_timeout = @outbox_table_lock";
-        let restored = connection.execute(restore).await;
-        match added {
-            Err(error) if classify(&error).cause == Cause::LockTimeout => restored.map(|_| false),
-            added => added.and(restored).map(|_| true),
-        }
+        connection.execute("SET lock_wait_timeout = 1").await?;
+        Ok(true)
     }
 
     async fn check_version(pool: &Pool<Self>) -> Result<(), Error> {

@@ -6,7 +6,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::store::driver::row::{FromRow, RowReader};
-use crate::store::{JOBS_MIGRATION, Session, SqlResult, Store};
+use crate::store::{Session, SqlResult, Store};
 
 /// A row of `inbox_failure`.
 #[derive(Debug, Default)]
@@ -19,7 +19,7 @@ pub(crate) struct FailureRow {
     pub(crate) may_repeat: bool,
 }
 
-/// Failures. Without the table, nothing is stored or found.
+/// Failures.
 impl Store {
     /// Records the failure of a dead letter whose lane is locked, and discards it if the failure is final.
     pub(crate) async fn add_failure(
@@ -28,11 +28,9 @@ impl Store {
         (consumer, message_id): (&str, Uuid),
         failure: &FailureRow,
     ) -> SqlResult<()> {
-        if self.has_failures(connection).await? {
-            let add = self.sql.failure_add.bind(consumer).bind(message_id);
-            let add = add.bind(&failure.event_type).bind(failure.is_final);
-            add.bind(failure.may_repeat).run(connection).await?;
-        }
+        let add = self.sql.failure_add.bind(consumer).bind(message_id);
+        let add = add.bind(&failure.event_type).bind(failure.is_final);
+        add.bind(failure.may_repeat).run(connection).await?;
         if failure.is_final {
             let finish = self.sql.parked_finish.bind(consumer);
             finish.bind(message_id).run(connection).await?;
@@ -46,7 +44,7 @@ impl Store {
         connection: &mut dyn Session,
         ids: &[i64],
     ) -> SqlResult<BTreeMap<i64, FailureRow>> {
-        if ids.is_empty() || !self.has_failures(connection).await? {
+        if ids.is_empty() {
             return Ok(BTreeMap::new());
         }
         let rows = self.sql.failure_read.bind(ids).all(connection);
@@ -59,7 +57,7 @@ impl Store {
         connection: &mut dyn Session,
         ids: &[Uuid],
     ) -> SqlResult<Vec<(String, Uuid)>> {
-        if ids.is_empty() || !self.has_failures(connection).await? {
+        if ids.is_empty() {
             return Ok(Vec::new());
         }
         let query = self.sql.failure_final.bind(ids);
@@ -72,23 +70,13 @@ impl Store {
         connection: &mut dyn Session,
         most: u32,
     ) -> SqlResult<Vec<(i64, String, OffsetDateTime, String)>> {
-        if !self.has_failures(connection).await? {
-            return Ok(Vec::new());
-        }
         let query = self.sql.failure_recent.bind(most);
         query.all(connection).await
     }
 
     /// Removes the failures of messages that no longer exist.
     pub(crate) async fn remove_failures(&self, connection: &mut dyn Session) -> SqlResult<()> {
-        if self.has_failures(connection).await? {
-            self.sql.failure_remove.query().run(connection).await?;
-        }
-        Ok(())
-    }
-
-    async fn has_failures(&self, connection: &mut dyn Session) -> SqlResult<bool> {
-        Ok(self.newest_migration(connection).await? >= JOBS_MIGRATION)
+        self.sql.failure_remove.query().run(connection).await
     }
 }
 

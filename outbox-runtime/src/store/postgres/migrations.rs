@@ -54,18 +54,26 @@ impl MigrationStore for Postgres {
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade.sql");
 
+    const BEFORE_BACKLOGS: Option<&'static str> = Some("LOCK TABLE outbox_subscription NOWAIT");
+
     async fn begin_migration(
         connection: &mut PgConnection,
         names: &Names,
-    ) -> Result<(), sqlx::Error> {
-        // With a stricter level, statements would not see what was committed while they waited for a lock.
+    ) -> Result<bool, sqlx::Error> {
+        // With a stricter level, statements would not see what another migration has committed since the first one.
         connection
-            .execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED")
+            .execute(
+                "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = '100ms'",
+            )
             .await?;
-        sqlx::query("SELECT pg_advisory_xact_lock(hashtextextended($1, 0))")
-            .bind(names.qualified("outbox_migration"))
-            .execute(&mut *connection)
-            .await?;
+        let is_alone: bool =
+            sqlx::query_scalar("SELECT pg_try_advisory_xact_lock(hashtextextended($1, 0))")
+                .bind(names.qualified("outbox_migration"))
+                .fetch_one(&mut *connection)
+                .await?;
+        if !is_alone {
+            return Ok(false);
+        }
         if let Some(schema) = names.schema() {
             // `IF NOT EXISTS` needs the privilege to create schemas, even if this one exists.
             let query = sqlx::query_scalar(include_str!("sql/schema_exists.sql")).bind(schema);
@@ -75,15 +83,7 @@ impl MigrationStore for Postgres {
                 connection.execute(AssertSqlSafe(sql)).await?;
             }
         }
-        Ok(())
-    }
-
-    async fn prepare_backlogs(
-        connection: &mut PgConnection,
-        names: &Names,
-    ) -> Result<bool, sqlx::Error> {
-        let sql = names.render(include_str!("sql/backlogs_prepare.sql"));
-        connection.fetch_one(AssertSqlSafe(sql)).await?.try_get(0)
+        Ok(true)
     }
 
     async fn check_version(pool: &Pool<Self>) -> Result<(), Error> {

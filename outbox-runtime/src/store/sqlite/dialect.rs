@@ -99,6 +99,8 @@ impl Dialect for Sqlite {
         let cause = match code & 0xff {
             BUSY | LOCKED => Cause::WriteLock,
             FULL => Cause::DiskFull,
+            // It has no code of its own.
+            _ if error.message().starts_with("no such table") => Cause::MissingTable,
             _ => Cause::Other,
         };
         let is_transient = cause == Cause::WriteLock;

@@ -45,8 +45,8 @@ impl MigrationStore for Sqlite {
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade_format_1.sql");
 
     /// The transaction already has the write lock.
-    async fn begin_migration(_: &mut SqliteConnection, _: &Names) -> Result<(), sqlx::Error> {
-        Ok(())
+    async fn begin_migration(_: &mut SqliteConnection, _: &Names) -> Result<bool, sqlx::Error> {
+        Ok(true)
     }
 
     async fn check_version(pool: &Pool<Self>) -> Result<(), Error> {

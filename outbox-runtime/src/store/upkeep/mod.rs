@@ -2,6 +2,7 @@
 
 pub(super) mod admin;
 pub(super) mod lease;
+mod migrate;
 pub(super) mod migration;
 pub(super) mod retention;
 pub(super) mod settings;

@@ -58,8 +58,6 @@ pub struct RemovalRequest {
     pub archive: bool,
     /// The stored names of the consumers whose inbox keys stay.
     pub spared: Vec<String>,
-    /// Whether the table of cancelled jobs exists, whose keys stay.
-    pub has_cancellations: bool,
 }
 
 /// The result of one step of retention.
@@ -146,9 +144,6 @@ impl Store {
             RetentionTable::Discarded => &self.sql.retention_discarded,
             RetentionTable::Notes => &self.sql.retention_notes,
         };
-        statement.around(match request.has_cancellations {
-            true => &self.sql.cancel_kept,
-            false => &self.sql.cancel_none,
-        })
+        statement.around(&self.sql.cancel_kept)
     }
 }

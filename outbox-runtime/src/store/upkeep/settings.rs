@@ -2,10 +2,9 @@
 
 use std::time::Duration;
 
-use super::migration::SETTINGS_MIGRATION;
 use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::{
-    Cause, MAX_UNSEEN, SEEN_INTERVAL, Session, SqlResult, Store, classify, from_millis,
+    MAX_UNSEEN, SEEN_INTERVAL, Session, SqlResult, Store, from_millis, unless_denied,
 };
 
 /// How a relay delivers the events.
@@ -82,37 +81,24 @@ impl FromRow for RetentionRow {
     }
 }
 
-/// These also work without the migration.
 impl Store {
-    pub(crate) async fn has_settings(&self, connection: &mut dyn Session) -> SqlResult<bool> {
-        Ok(self.newest_migration(connection).await? >= SETTINGS_MIGRATION)
-    }
-
     /// Returns each row, and whether an instance still renews it.
     pub(crate) async fn declared_retentions(
         &self,
         connection: &mut dyn Session,
     ) -> SqlResult<Vec<(RetentionRow, bool)>> {
-        if !self.has_settings(connection).await? {
-            return Ok(Vec::new());
-        }
         let query = self.sql.retention_declared.bind(2 * SEEN_INTERVAL);
         query.all(connection).await
     }
 
-    /// `None` if no relay has stored it, or if the role was granted only the tables of older releases.
+    /// `None` if no relay has stored it, or if the role can't read it.
     pub(crate) async fn stored_broker(
         &self,
         connection: &mut dyn Session,
     ) -> SqlResult<Option<BrokerKind>> {
-        let kind: SqlResult<Option<String>> = match self.has_settings(connection).await {
-            Ok(true) => self.sql.broker_read.query().optional(connection).await,
-            other => other.map(|_| None),
-        };
-        match kind {
-            Err(error) if classify(&error).cause == Cause::NoPrivilege => Ok(None),
-            kind => Ok(kind?.as_deref().map(BrokerKind::parse)),
-        }
+        let kind = self.sql.broker_read.query().optional(connection).await;
+        let kind: Option<String> = unless_denied(kind)?;
+        Ok(kind.as_deref().map(BrokerKind::parse))
     }
 
     /// Returns the number of running relays, and of those that take shards.
@@ -130,10 +116,7 @@ impl Store {
         }
         self.sql.routing_forget.query().run(connection).await
     }
-}
 
-/// These need the migration.
-impl Store {
     pub(crate) async fn declare_retention(
         &self,
         connection: &mut dyn Session,

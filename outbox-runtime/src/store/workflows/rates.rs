@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use crate::store::{CallRow, DueLane, RATES_MIGRATION, Session, SqlResult, Store};
+use crate::store::{CallRow, DueLane, Session, SqlResult, Store};
 
 /// A parked message whose call has a rate limit.
 #[derive(Debug, Clone, Copy)]
@@ -49,27 +49,24 @@ impl Store {
         query.optional(connection).await
     }
 
-    /// Those of the parked messages that wait for a turn. Empty without the tables.
+    /// Those of the parked messages that wait for a turn.
     pub(in crate::store) async fn waiting_for_rate(
         &self,
         connection: &mut dyn Session,
         ids: &[i64],
     ) -> SqlResult<BTreeSet<i64>> {
-        if ids.is_empty() || self.newest_migration(connection).await? < RATES_MIGRATION {
+        if ids.is_empty() {
             return Ok(BTreeSet::new());
         }
         let waiting = self.sql.turn_waiting.bind(ids).all(connection);
         Ok(BTreeSet::from_iter(waiting.await?))
     }
 
-    /// The rows of `turn_queues.sql`. Empty without the tables.
+    /// The rows of `turn_queues.sql`.
     pub(crate) async fn last_turns(
         &self,
         connection: &mut dyn Session,
     ) -> SqlResult<Vec<(String, Option<i64>)>> {
-        if self.newest_migration(connection).await? < RATES_MIGRATION {
-            return Ok(Vec::new());
-        }
         self.sql.turn_queues.query().all(connection).await
     }
 

@@ -1,15 +1,13 @@
 //! The schedules of recurring events. Operators list and raise them without the feature `recurring`.
 #![cfg_attr(not(feature = "recurring"), allow(dead_code))]
 
-use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use time::OffsetDateTime;
 
 use crate::domain::{SCHEDULE_TYPE, shard_of, tick_id};
 use crate::store::driver::row::{FromRow, RowReader};
-use crate::store::upkeep::migration::RECURRING_MIGRATION;
-use crate::store::{Error, Session, SqlResult, Store, Value, millis_of_time, time_of_millis};
+use crate::store::{Session, SqlResult, Store, Value, millis_of_time, time_of_millis};
 
 /// The delay from which a tick counts as overdue.
 pub(crate) const OVERDUE_AFTER: Duration = Duration::from_secs(60);
@@ -70,54 +68,22 @@ impl<'a> Advance<'a> {
     }
 }
 
-/// Most of these need the migration of the schedules.
 impl Store {
-    /// Returns the newest migration if the table is missing. No statement fails, so a transaction can continue.
-    async fn lacks_recurring(&self, connection: &mut dyn Session) -> SqlResult<Option<i64>> {
-        if self.has_recurring.load(Ordering::Relaxed) {
-            return Ok(None);
-        }
-        let newest = self.newest_migration(connection).await?;
-        self.has_recurring
-            .store(newest >= RECURRING_MIGRATION, Ordering::Relaxed);
-        Ok(Some(newest).filter(|&newest| newest < RECURRING_MIGRATION))
-    }
-
-    /// Fails with [`Error::NotMigrated`] without the table.
-    pub(crate) async fn require_recurring(
-        &self,
-        connection: &mut dyn Session,
-    ) -> Result<(), Error> {
-        let (found, needed) = (self.lacks_recurring(connection).await, RECURRING_MIGRATION);
-        match found.map_err(Error::database("reading which migrations are applied"))? {
-            Some(found) => Err(Error::NotMigrated { found, needed }),
-            None => Ok(()),
-        }
-    }
-
-    pub(crate) async fn has_recurring(&self, connection: &mut dyn Session) -> SqlResult<bool> {
-        Ok(self.lacks_recurring(connection).await?.is_none())
-    }
-
-    /// Of the declared schedules, it reads those with these fingerprints, or else all with a lease. Returns `None` without
-    /// the table.
+    /// Of the declared schedules, it reads those with these fingerprints, or else all with a lease.
     pub(crate) async fn recurring_state(
         &self,
         connection: &mut dyn Session,
         fingerprints: Option<&[&str]>,
-    ) -> SqlResult<Option<RecurringState>> {
-        if !self.has_recurring(connection).await? {
-            return Ok(None);
-        }
+    ) -> SqlResult<RecurringState> {
         let own = fingerprints.map_or(Value::Texts(None), Value::from);
         let query = self.sql.recurring_next.bind(own);
         let (now, next_at, has_invalid, has_rows) = query.one(connection).await?;
-        Ok(Some(RecurringState {
+        Ok(RecurringState {
             now,
             next_at,
             has_invalid,
             has_rows,
-        }))
+        })
     }
 
     /// Locks due schedules, and skips locked ones.
@@ -159,16 +125,12 @@ impl Store {
             .await
     }
 
-    /// Returns up to `most` schedules that are overdue or invalid. Only the stopped ones have their name. Works without the
-    /// table.
+    /// Returns up to `most` schedules that are overdue or invalid. Only the stopped ones have their name.
     pub(crate) async fn overdue_recurring(
         &self,
         connection: &mut dyn Session,
         most: i64,
     ) -> SqlResult<Vec<Option<String>>> {
-        if !self.has_recurring(connection).await? {
-            return Ok(Vec::new());
-        }
         let query = self.sql.recurring_overdue.bind(OVERDUE_AFTER);
         query.bind(most).all(connection).await
     }

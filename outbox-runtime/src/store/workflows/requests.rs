@@ -2,10 +2,7 @@
 
 use uuid::Uuid;
 
-use crate::store::{Session, SqlResult, Store, Value};
-
-/// The table. Its migration is optional, so it can be missing.
-const REQUEST_TABLE: &str = "outbox_request";
+use crate::store::{Session, SqlResult, Store};
 
 /// What identifies a request in the database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -49,11 +46,5 @@ impl Store {
     ) -> SqlResult<Option<(Uuid, String)>> {
         let query = self.sql.request_read.bind(id);
         query.optional(connection).await
-    }
-
-    pub(crate) async fn has_request_table(&self, connection: &mut dyn Session) -> SqlResult<bool> {
-        let table = Value::Table(&self.names, REQUEST_TABLE);
-        let query = self.sql.migration_columns.bind(table);
-        query.has_rows(connection).await
     }
 }

@@ -12,9 +12,6 @@ impl Store {
         schedule: &str,
         tick: &Metadata,
     ) -> SqlResult<Option<bool>> {
-        if !self.has_recurring(connection).await? {
-            return Ok(None);
-        }
         // A service can have many schedules of `raise_every`, whose names begin with the event type and a slash.
         let (from, until) = match schedule.contains('/') {
             true => (
@@ -38,9 +35,6 @@ impl Store {
         schedule: &str,
         tick: &Metadata,
     ) -> SqlResult<Option<(String, String)>> {
-        if !self.has_recurring(connection).await? {
-            return Ok(None);
-        }
         let query = self.sql.recurring_calendar.bind(schedule);
         query.bind(&tick.producer).optional(connection).await
     }

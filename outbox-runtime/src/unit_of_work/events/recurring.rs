@@ -29,7 +29,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// ```
     ///
     /// # Errors
-    /// [`Error::NoBusinessKey`], [`Error::NotMigrated`] without migration 16, [`Error::EventTooLarge`], and the errors of
+    /// [`Error::NoBusinessKey`], [`Error::EventTooLarge`], and the errors of
     /// [`raise`](Self::raise) and [`connection`](Self::connection).
     ///
     /// # Cancel safety
@@ -64,7 +64,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// were raised before are still delivered. Returns whether the schedule existed.
     ///
     /// # Errors
-    /// [`Error::NoBusinessKey`], [`Error::NotMigrated`] without migration 16, and the errors of
+    /// [`Error::NoBusinessKey`], and the errors of
     /// [`connection`](Self::connection).
     ///
     /// # Cancel safety
@@ -101,9 +101,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     async fn begin_schedule_change(&mut self) -> Result<(), Error> {
         self.flush().await?;
         self.step.begin()?;
-        self.check_transaction().await?;
-        let connection = self.access.writer(&self.outbox).await?;
-        self.outbox.inner.store.require_recurring(connection).await
+        self.check_transaction().await
     }
 }
 

@@ -4,7 +4,7 @@ use tokio::time::{Instant, sleep_until, timeout_at};
 
 use crate::backoff::Backoff;
 use crate::service::WriteTransaction;
-use crate::store::{self, Backend, Cause, Error, OnceError, REQUESTS_MIGRATION, RequestRow};
+use crate::store::{self, Backend, Cause, Error, OnceError, RequestRow};
 use crate::unit_of_work::Outbox;
 
 const RESERVING: &str = "claiming the key of a request";
@@ -37,10 +37,7 @@ impl<DB: Backend> Outbox<DB> {
                         // With a stricter isolation level, the answer was committed after the snapshot.
                         Cause::SerializationFailure => {}
                         Cause::LockTimeout | Cause::WriteLock => break,
-                        _ => {
-                            let error = Error::Database { operation, source };
-                            return Err(self.explain_reservation(error).await);
-                        }
+                        _ => return Err(Error::Database { operation, source }),
                     }
                 }
                 Err(error) => return Err(error),
@@ -94,20 +91,6 @@ impl<DB: Backend> Outbox<DB> {
                 Err(OnceError::MissingAnswer { operation }.into())
             }
             Some((_, json)) => Ok(Some(RequestKey::Done(json))),
-        }
-    }
-
-    /// Replaces the error by [`Error::NotMigrated`] if that is its cause.
-    async fn explain_reservation(&self, error: Error) -> Error {
-        if error.is_transient() {
-            return error;
-        }
-        match self.inner.store.read_applied().await {
-            Ok(applied) if applied.newest < REQUESTS_MIGRATION => Error::NotMigrated {
-                found: applied.newest,
-                needed: REQUESTS_MIGRATION,
-            },
-            _ => error,
         }
     }
 }

@@ -76,7 +76,7 @@ impl<DB: Backend> Outbox<DB> {
     /// # Errors
     /// [`OnceError::KeyReused`] if the key was used with another body, [`OnceError::InProgress`] after
     /// [`max_wait`](OnceRequest::max_wait), [`OnceError::UnreadableAnswer`] if the stored answer is not an `A`,
-    /// [`Error::NotMigrated`] without migration 13, [`Error::Context`] if the context is invalid, [`Error::Database`] or
+    /// [`Error::Context`] if the context is invalid, [`Error::Database`] or
     /// [`Error::Busy`] if the database fails.
     ///
     /// # Cancel safety

@@ -141,7 +141,7 @@ async fn another_tool_can_run_the_upgrade<DB: TestDatabase>() {
     assert!(
         error
             .to_string()
-            .contains("at migration 7, but this program needs 12"),
+            .contains("at migration 7, but this program needs 24"),
         "{error}"
     );
     let missing = fixture.outbox.missing_migrations().await.unwrap();

@@ -9,7 +9,7 @@ use crate::program::{BILLING, SHOP, selection};
 use crate::site::{Site, SiteDb, start, stop};
 
 on_each_database!(
-    an_outbox_without_the_migration_is_refused_and_works_with_other_brokers,
+    the_outbox_of_another_service_needs_only_the_migrations_of_readers,
     parked_events_of_the_relay_prevent_the_switch,
 );
 
@@ -24,7 +24,7 @@ fn reading<DB: SiteDb>(site: &Site<DB>, source: &Outbox<DB>) -> App<DB> {
     app.broker(DatabaseBroker::new(own).reading(source))
 }
 
-async fn an_outbox_without_the_migration_is_refused_and_works_with_other_brokers<DB: SiteDb>(
+async fn the_outbox_of_another_service_needs_only_the_migrations_of_readers<DB: SiteDb>(
     fixture: Fixture<DB>,
 ) {
     let mut site = Site::new(fixture).await;
@@ -35,23 +35,26 @@ async fn an_outbox_without_the_migration_is_refused_and_works_with_other_brokers
         "{error}"
     );
 
-    let undo =
-        "DROP TABLE outbox_start; DROP TABLE outbox_subscription; DROP TABLE outbox_recurring; DROP TABLE inbox_delay;
-         DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy;
-         DROP TABLE inbox_running; DROP TABLE inbox_failure; DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn;
-        DELETE FROM outbox_migration WHERE version >= 15";
-    site.fixture.run_sql(undo).await;
+    site.fixture
+        .run_sql("DELETE FROM outbox_migration WHERE version = 23")
+        .await;
+    let error = refusal(reading(&site, &site.operator[SHOP])).await;
+    let expected = "`shop`: its tables are at migration 22, but readers need 23; run `outbox migrate` for that service";
+    assert!(error.contains(expected), "{error}");
+
+    let older = "INSERT INTO outbox_migration (version, name, compatible_from) VALUES (23, 'backlogs', 1);
+        DROP TABLE inbox_cancellation; DROP TABLE inbox_handler; DELETE FROM outbox_migration WHERE version > 23";
+    site.fixture.run_sql(older).await;
     let process = site.on_database(0);
-    for app in [process.web(SHOP), process.worker(BILLING)] {
-        let error = refusal(app).await;
-        assert!(error.contains("needs 15; run `Outbox::migrate`"), "{error}");
-    }
-    let process = site.process(0);
-    let _workers = process.workers().await;
+    let error = refusal(process.web(SHOP)).await;
+    assert!(
+        error.contains("at migration 23, but this program needs"),
+        "{error}"
+    );
+    let _billing = start(process.worker(BILLING)).await;
     site.commit(&process, 0, 0..3).await;
-    site.settle().await;
-    super::drained(&site.operator[SHOP]).await;
-    assert_eq!(super::remove_events(&site.operator[SHOP]).await, 18);
+    let handled = "SELECT count(DISTINCT message_id) FROM billing_inbox_message";
+    eventually!(site.fixture.number(handled).await >= 3);
 }
 
 async fn parked_events_of_the_relay_prevent_the_switch<DB: SiteDb>(fixture: Fixture<DB>) {

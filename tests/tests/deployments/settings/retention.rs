@@ -15,7 +15,6 @@ on_each_database!(
     the_longest_age_applies_while_its_worker_is_down,
     #[mysql]
     some_keys_have_a_longer_lifetime_also_after_a_rename,
-    an_app_starts_and_cleans_without_the_migration,
 );
 
 const KEYS: &str = "SELECT count(*) FROM inbox_message";
@@ -181,23 +180,6 @@ async fn a_lifetime_that_would_not_apply_is_refused_and_a_shorter_cleaner_warns(
     assert!(log.text().contains("this cleaner removes rows"));
 }
 
-async fn an_app_starts_and_cleans_without_the_migration<DB: SiteDb>(fixture: Fixture<DB>) {
-    let mut site = Site::new(fixture).await;
-    let undo = "DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy;
-         DROP TABLE inbox_running; DROP TABLE inbox_failure; DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn;
-                ALTER TABLE outbox_subscription DROP COLUMN ahead; DELETE FROM outbox_migration WHERE version >= 18";
-    site.fixture.run_sql(undo).await;
-    history(&mut site, month()).await;
-    let shop = &site.operator[SHOP];
-    let retention = often(month().inbox_of(["ledger"], years()));
-    let worker = start(app(shop, &["ledger", "parcels"]).retention(retention)).await;
-    site.fixture.wait_for(REQUESTS, 0).await;
-    assert_eq!(site.fixture.number(KEYS).await, 3);
-    eventually!(worker.health().get().is_healthy());
-    shop.migrate().await.unwrap();
-    eventually!(shop.operations().check_database().await.unwrap().broker == Some("database"));
-}
-
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn the_outbox_is_vacuumed_early_unless_an_operator_has_tuned_it() {
@@ -209,7 +191,7 @@ async fn the_outbox_is_vacuumed_early_unless_an_operator_has_tuned_it() {
     );
     let tune = "ALTER TABLE outbox_message RESET (autovacuum_vacuum_scale_factor), SET (autovacuum_vacuum_threshold = 9);
                 DROP TABLE outbox_retention, outbox_broker, inbox_source, outbox_tenancy;
-         DROP TABLE inbox_running; DROP TABLE inbox_failure; DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn; DELETE FROM outbox_migration WHERE version >= 18";
+                DELETE FROM outbox_migration WHERE version IN (18, 19)";
     fixture.run_sql(tune).await;
     fixture.outbox.migrate().await.unwrap();
     assert_eq!(

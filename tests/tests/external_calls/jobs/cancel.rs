@@ -23,8 +23,6 @@ on_each_database!(
     the_next_job_does_not_wait_for_the_claim_of_a_stopped_one,
     it_is_refused_if_it_could_stop_another_job,
     a_cancelled_job_leaves_the_queue_of_its_rate_limit,
-    #[ci(all)]
-    without_the_migration_only_jobs_are_refused,
 );
 
 async fn a_failing_job_ends_at_once_and_frees_its_aggregate<DB: TestDatabase>(
@@ -272,24 +270,6 @@ async fn a_cancelled_job_leaves_the_queue_of_its_rate_limit<DB: TestDatabase>(
     assert_eq!(cancel(outbox, &second).await, Cancelled);
     fixture.wait_for(PARKED, 0).await;
     assert_eq!(jobs.started(), [1]);
-}
-
-async fn without_the_migration_only_jobs_are_refused<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
-    let undo = "DROP TABLE inbox_cancellation; DROP TABLE inbox_handler; DELETE FROM outbox_migration WHERE version >= 24";
-    fixture.run_sql(undo).await;
-    let job = enqueue(outbox, "job.export", ("a", 1), Step::Succeed).await;
-    let _worker = worker(&fixture, &["job.export"], &jobs);
-    (fixture.wait_for("SELECT count(*) FROM inbox_message", 1)).await;
-    let errors = [
-        outbox.job_statuses([&job]).await.unwrap_err(),
-        try_cancel(outbox, &job).await.unwrap_err(),
-    ];
-    assert!((errors.iter()).all(|error| matches!(error, Error::NotMigrated { needed: 24, .. })));
-    fixture.expire("inbox_message", "processed_at").await;
-    let retention = Retention::new().inbox(Keep::for_age(Duration::from_secs(50)));
-    let cleaner = Cleaner::new(outbox.clone(), retention).unwrap();
-    assert_eq!(cleaner.clean_once().await.unwrap().inbox, 1);
 }
 
 /// SQLite has one writer, so these races can't happen there.

@@ -8,13 +8,16 @@ use super::{outcome, read};
 use crate::report::Outcome;
 use crate::tidy::list_files;
 
+/// The beginnings of the paths of these pages.
+const PAGES: [&str; 3] = ["ARCHITECTURE.md", "CONTRIBUTING.md", "docs/decisions/"];
+
 pub(super) fn check(root: &Path) -> Result<Outcome> {
     let mut files = list_files(root)?;
     // Git also lists a file whose deletion is not staged.
     files.retain(|file| root.join(file).is_file());
     let (mut pages, mut errors) = (Vec::new(), Vec::new());
     for file in &files {
-        if file == "ARCHITECTURE.md" || file.starts_with("docs/decisions/") {
+        if PAGES.iter().any(|start| file.starts_with(start)) {
             let page = root.join(file);
             for path in missing_paths(&read(&page)?, &files) {
                 errors.push(format!("{file}: no file `{path}`; correct the path"));

@@ -127,20 +127,13 @@ async fn no_read_scans_a_table_on_postgres() {
         all().correlation_id("request-7"),
     ] {
         let deep = "4000".parse().unwrap();
-        outbox
-            .operations()
-            .list_events(&filter, Some(&deep), 20)
-            .await
-            .unwrap();
+        outbox.list_events(&filter, Some(&deep), 20).await.unwrap();
         check(&format!("{filter:?}")).await;
     }
     assert_eq!(services.trace("request-7").await.steps.len(), 5);
     check("a trace").await;
     let window = Duration::from_secs(7_200);
-    assert_eq!(
-        outbox.operations().activity(window, 6).await.unwrap().len(),
-        6
-    );
+    assert_eq!(outbox.activity(window, 6).await.unwrap().len(), 6);
     check("the activity").await;
     let dead = ParkedFilter::new;
     for filter in [

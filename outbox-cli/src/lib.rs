@@ -26,7 +26,7 @@
 //! ```
 //
 // Each file of `commands/` has the arguments and the tables of one command. They call `Operations` of
-// `outbox-runtime`, so only `database.rs` and `any_outbox.rs` name a database.
+// `outbox-runtime`, so only `database.rs` names a database.
 
 #[cfg(not(any(feature = "sqlite", feature = "postgres", feature = "mysql")))]
 compile_error!("outbox-cli needs a database; enable the feature `sqlite`, `postgres` or `mysql`");

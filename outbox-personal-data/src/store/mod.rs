@@ -41,9 +41,9 @@ pub struct KeyStore {
 impl KeyStore {
     /// Connects to an existing key store. A read-only role is enough.
     ///
-    /// `url` begins with `postgres://` or `sqlite:`. On SQLite, the store needs a file of its own.
+    /// `url` begins with `postgres://`, `sqlite:`, `mysql://` or `mariadb://`, and needs the feature of its database.
     ///
-    /// The feature `sqlx-mysql` adds `mysql://` and `mariadb://`. The server needs
+    /// On SQLite, the store needs a file of its own. MySQL and MariaDB need
     /// `innodb_flush_log_at_trx_commit = 1`; otherwise, a crash can lose keys and erasures.
     ///
     /// # Errors

@@ -78,7 +78,7 @@ impl Pool {
             Some("mysql" | "mariadb") => Ok(Self::mysql(url.parse().map_err(invalid)?, None)),
             _ => Err(PersonalDataError::configuration(
                 "the URL of the key store must begin with `mysql://`, `postgres://` or `sqlite:`, and `outbox-personal-data` needs \
-                 the feature of that name",
+                 the matching feature: `sqlx-mysql`, `sqlx-postgres` or `sqlx-sqlite`",
             )),
         }
     }

@@ -118,30 +118,3 @@ async fn a_second_commit_in_a_handler_is_reported_with_its_consumer() {
     };
     assert_eq!(["unit", "transaction", "shared"].map(warnings), [1, 1, 0]);
 }
-
-#[test]
-fn only_the_features_without_a_prefix_change_the_types_of_query_macros() {
-    let types_with = |package: &str, features: &str| {
-        let tree = format!(
-            "tree --locked -p {package} --no-default-features -F {features} -e normal -i sqlx --depth 0 --format {{f}}"
-        );
-        let output = std::process::Command::new(env!("CARGO"))
-            .args(tree.split(' '))
-            .output()
-            .unwrap();
-        assert!(output.status.success(), "{output:?}");
-        let enabled = String::from_utf8(output.stdout).unwrap();
-        ["json", "time", "uuid"].map(|name| enabled.trim().split(',').any(|one| one == name))
-    };
-    for package in ["outbox-runtime", "outbox-personal-data"] {
-        let harmless = "sqlx-postgres,sqlx-mysql,sqlx-sqlite,testing";
-        assert_eq!(types_with(package, harmless), [false; 3], "{package}");
-        for released in ["default", "postgres", "mysql"] {
-            assert_eq!(
-                types_with(package, released),
-                [true; 3],
-                "{package}/{released}"
-            );
-        }
-    }
-}

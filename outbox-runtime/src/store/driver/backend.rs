@@ -25,8 +25,8 @@ use crate::store::{
 /// }
 /// ```
 #[diagnostic::on_unimplemented(
-    message = "`{Self}` is not a supported database",
-    note = "enable the cargo feature `sqlx-sqlite`, `sqlx-postgres` or `sqlx-mysql` of outbox-runtime and use `sqlx::Sqlite`, `sqlx::Postgres` or `sqlx::MySql`"
+    message = "`{Self}` is not an enabled database; enable the feature `sqlx-postgres`, `sqlx-mysql` or `sqlx-sqlite` of outbox-runtime",
+    note = "these features support `sqlx::Postgres`, `sqlx::MySql` and `sqlx::Sqlite`; in generic code, add the bound `DB: Backend`"
 )]
 pub trait Backend:
     Values

@@ -1,6 +1,6 @@
 //! What the features of the published crates enable, and what a program is told if it lacks one.
 
-#![allow(clippy::expect_used)]
+#![allow(clippy::expect_used, clippy::indexing_slicing)]
 
 use std::path::{Path, PathBuf};
 use std::process::Command;

@@ -174,6 +174,6 @@ impl Report for DatabaseCheck {
     }
 
     fn severity(&self) -> Severity {
-        Severity::of(&self.check.findings)
+        Severity::of(&self.findings)
     }
 }

@@ -89,4 +89,8 @@ statements! {
     turn_remove turn_waiting turn_wake
 }
 
+#[allow(
+    clippy::single_component_path_imports,
+    reason = "it gives the macros a path"
+)]
 pub(in crate::store) use {include_statements, statements};

@@ -155,6 +155,7 @@ async fn errors_and_prompts_escape_invisible_characters() {
 #[tokio::test]
 async fn a_terminal_gets_the_same_values_as_a_pipe() {
     let fixture = Release::FORMAT_2.restore::<Sqlite>().await;
+    fixture.outbox.migrate().await.unwrap();
     let url = &format!("a-service-with-a-long-name={}", fixture.url);
     for arguments in ["status", "messages causes", "calls list", "status --help"] {
         let (screen, piped) = (
@@ -173,6 +174,7 @@ async fn a_terminal_gets_the_same_values_as_a_pipe() {
 #[tokio::test]
 async fn the_columns_that_do_not_fit_a_terminal_appear_below_their_row() {
     let fixture = Release::FORMAT_2.restore::<Sqlite>().await;
+    fixture.outbox.migrate().await.unwrap();
     let url = &format!("a-service-with-a-long-name={}", fixture.url);
     let header = |text: &str| {
         let is_header = |line: &&str| !line.is_empty() && !line.contains(char::is_lowercase);

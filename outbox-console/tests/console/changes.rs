@@ -154,7 +154,8 @@ async fn a_tick_is_raised_with_a_note() {
 async fn a_stopped_reader_is_shown() {
     let scene = Scene::start(outbox_tests::sqlite().await, "trip.tickets").await;
     scene.commit("a").await;
-    let reader = "INSERT INTO outbox_subscription (consumer_group, consumer, partition, position)
+    let reader = "INSERT INTO outbox_start (only_row, position) VALUES (1, 0);
+        INSERT INTO outbox_subscription (consumer_group, consumer, partition, position)
         SELECT DISTINCT '<billing>', '', shard / 4, 0 FROM outbox_shard";
     scene.fixture.run_sql(reader).await;
     let page = scene.site.get("consumers").await;

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::forgotten::{Notes, scoped_with};
 use super::outbox::Outbox;
-use crate::backoff::Backoff;
+use crate::policy::backoff::Backoff;
 use crate::store::{self, Backend, ConflictMark};
 
 /// Maximum number of attempts of [`Outbox::retry`], including the first one.

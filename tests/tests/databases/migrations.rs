@@ -108,7 +108,9 @@ async fn a_migration_waits_for_a_backup_and_stops_nobody<DB: TestDatabase>(fixtu
             "MySQL" => {
                 "SELECT get_lock(concat('outbox migration ', left(database(), 40)), 60) + release_all_locks() - 1"
             }
-            _ => "SELECT count(pg_advisory_xact_lock(hashtextextended('old_outbox_migration', 0)))",
+            _ => {
+                "SELECT count(pg_advisory_xact_lock(hashtextextended('\"old_outbox_migration\"', 0)))"
+            }
         };
         assert_eq!(fixture.number(lock).await, 1);
         let store = "UPDATE old_outbox_subscription SET position = position + 1";
@@ -152,7 +154,7 @@ async fn any_migration_names_the_process_that_it_waits_for() {
 async fn a_restart_does_not_wait_for_the_migration_of_a_later_release() {
     let fixture = outbox_tests::postgres().await;
     let mut later = fixture.pool.begin().await.unwrap();
-    let lock = "SELECT pg_advisory_xact_lock(hashtextextended('outbox_migration', 0))";
+    let lock = "SELECT pg_advisory_xact_lock(hashtextextended('\"outbox_migration\"', 0))";
     later.execute(lock).await.unwrap();
     let (log, _guard) = Log::record();
     fixture.outbox.migrate().await.unwrap();

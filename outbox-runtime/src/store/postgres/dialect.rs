@@ -111,7 +111,8 @@ impl Dialect for Postgres {
             // The server is shutting down or has crashed.
             "57P01" | "57P02" | "57P03" => Cause::ConnectionLost,
             "55P03" => Cause::LockTimeout,
-            "42P01" | "42703" => Cause::MissingTable,
+            // A table, a column, the row type of a table, or a function.
+            "42P01" | "42703" | "42704" | "42883" => Cause::MissingTable,
             "42501" => Cause::NoPrivilege,
             "53100" => Cause::DiskFull,
             "53300" => Cause::ConnectionLimit,

@@ -65,7 +65,7 @@ impl<DB: MigrationStore> TypedStore<DB> {
                 let error = io::Error::new(ErrorKind::TimedOut, text);
                 return Err(Error::database(MIGRATING)(error.into()));
             }
-            if waited + pause >= log_after {
+            if waited >= log_after {
                 log_after = waited + LOG_INTERVAL;
                 let obstacle = self.describe(pool, &obstacle).await;
                 tracing::warn!(
@@ -134,7 +134,7 @@ impl<DB: MigrationStore> TypedStore<DB> {
                 .to_owned();
         };
         let table = match *version {
-            BACKLOGS => format!("`{}`", self.names.qualified(BACKLOGS_TABLE)),
+            BACKLOGS => format!("`{}{BACKLOGS_TABLE}`", self.names.prefix()),
             _ => "an outbox table".to_owned(),
         };
         let mut text = format!(

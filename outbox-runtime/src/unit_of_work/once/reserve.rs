@@ -2,7 +2,7 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep_until, timeout_at};
 
-use crate::backoff::Backoff;
+use crate::policy::backoff::Backoff;
 use crate::service::WriteTransaction;
 use crate::store::{self, Backend, Cause, Error, OnceError, RequestRow};
 use crate::unit_of_work::Outbox;

@@ -33,8 +33,7 @@ async fn a_migration_that_stops_after_any_statement_can_run_again() {
             .iter()
             .flat_map(|one| one.sql.split_inclusive(";\n")),
     );
-    let required = migrations[0].sql.matches(";\n").count();
-    assert!(required > 20, "{required}");
+    assert!(statements.len() > 20, "{statements:?}");
     for done in 1..=statements.len() {
         let (pool, _) = MySql::create().await;
         pool.execute(AssertSqlSafe(statements[..done].concat()))
@@ -43,7 +42,7 @@ async fn a_migration_that_stops_after_any_statement_can_run_again() {
         let outbox = Outbox::new("test", pool.clone());
         assert_eq!(
             outbox.check_migrations().await.is_ok(),
-            done >= required,
+            done == statements.len(),
             "after {done} statements"
         );
 

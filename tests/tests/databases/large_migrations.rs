@@ -36,14 +36,20 @@ fn insert<DB: TestDatabase>(numbers: &str) -> String {
 
 /// Runs SQL in a transaction. Returns the rows that it has read or written; on SQLite, the changed rows and added pages.
 async fn work_of<DB: TestDatabase>(fixture: &Fixture<DB>, sql: &str) -> i64 {
-    let count = match DB::NAME {
-        "SQLite" => "SELECT total_changes() + page_count FROM pragma_page_count",
+    let count = &match DB::NAME {
+        "SQLite" => "SELECT total_changes() + page_count FROM pragma_page_count".to_owned(),
         "MySQL" => {
-            "SELECT CAST(sum(variable_value) AS SIGNED)
-             FROM /*!80000 performance_schema.session_status */ /*M! information_schema.session_status */
-             WHERE variable_name IN ('Handler_read_rnd_next', 'Handler_read_next', 'Handler_write', 'Handler_update')"
+            let schema = match fixture.texts("SELECT version()").await[0].contains("MariaDB") {
+                true => "information_schema",
+                false => "performance_schema",
+            };
+            format!(
+                "SELECT CAST(sum(variable_value) AS SIGNED) FROM {schema}.session_status
+                 WHERE variable_name IN ('Handler_read_rnd_next', 'Handler_read_next', 'Handler_write', 'Handler_update')"
+            )
         }
-        _ => "SELECT sum(seq_tup_read + coalesce(idx_tup_fetch, 0))::bigint FROM pg_stat_xact_user_tables",
+        _ => "SELECT sum(seq_tup_read + coalesce(idx_tup_fetch, 0))::bigint FROM pg_stat_xact_user_tables"
+            .to_owned(),
     };
     let mut transaction = fixture
         .pool

@@ -5,6 +5,10 @@ mod hotel;
 mod limits;
 mod mistakes;
 mod plain_tables;
-mod remedies;
 mod tenants;
 mod times;
+
+#[path = ""]
+mod slow {
+    mod remedies;
+}

@@ -4,7 +4,6 @@
 //! simply waited, the statements of the running instances would queue behind it, and a restarting instance would wait for the
 //! lock that excludes other migrations. So an attempt waits only for a moment, and holds no lock until the next one.
 
-use std::io::{self, ErrorKind};
 use std::time::Duration;
 
 use sqlx::{Connection, Pool};
@@ -62,8 +61,10 @@ impl<DB: MigrationStore> TypedStore<DB> {
                 let text = format!(
                     "timed out after 10 minutes: {obstacle}; migrate again when that has ended"
                 );
-                let error = io::Error::new(ErrorKind::TimedOut, text);
-                return Err(Error::database(MIGRATING)(error.into()));
+                // An I/O error would get the advice for a lost connection.
+                return Err(Error::database(MIGRATING)(sqlx::Error::InvalidArgument(
+                    text,
+                )));
             }
             if waited >= log_after {
                 log_after = waited + LOG_INTERVAL;

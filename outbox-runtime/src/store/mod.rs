@@ -92,9 +92,11 @@ pub(crate) use inspect::waiting::{HeaderRows, SAGA_PLACE, Sample};
 pub(crate) use log::ahead::{Ahead, Cohort, MAX_COUNTED_EVENTS, PartitionPositions, UnreadEvents};
 #[cfg(any(feature = "sqlx-sqlite", feature = "sqlx-postgres"))]
 pub(crate) use log::collector::RowCollector;
+#[cfg(any(test, feature = "sqlx-postgres", feature = "sqlx-sqlite"))]
+pub(crate) use log::relay::PassedIds;
 pub use log::relay::{
-    Backlog, JournalEntry, LogRead, LogRequest, LogRow, OldestPending, PassedIds, RelayStore,
-    Replication, ShardLease, ShardSet,
+    Backlog, JournalEntry, LogRead, LogRequest, LogRow, OldestPending, RelayStore, Replication,
+    ShardLease, ShardSet,
 };
 #[cfg(test)]
 pub(crate) use log::restore::StoredAnchor;
@@ -109,7 +111,9 @@ pub(crate) use log::subscriptions::{
 };
 #[cfg(feature = "sqlx-postgres-wal")]
 pub(crate) use log::wal::{SlotState, WalSetup, WalStore};
-pub(crate) use log::writers::{Snapshot, TransactionId, Writer, Writers};
+#[cfg(any(test, feature = "sqlx-postgres", feature = "sqlx-mysql"))]
+pub(crate) use log::writers::Writer;
+pub(crate) use log::writers::{Snapshot, TransactionId, Writers};
 pub(crate) use mapping::IdQuery;
 pub use mapping::column_types::{ColumnMismatch, ColumnType, ColumnTypes, EnumLabels};
 pub use mapping::persist::{Change, CustomPersistence, Persist, RowLock, Stores};

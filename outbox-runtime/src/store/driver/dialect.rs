@@ -78,7 +78,7 @@ pub struct Capabilities {
     pub(crate) counts_changes_in_views: bool,
 }
 
-/// Converts values and errors, and runs a statement. [`Row`] converts the results.
+/// Converts values and errors, and runs a statement. `Row` converts the results.
 pub trait Dialect: Database<Row: Row> {
     /// The statements and caches that only this database has.
     type Own: Send + Sync + 'static;

@@ -30,7 +30,7 @@ pub struct Reservation<'a> {
 pub enum ReserveResult {
     /// The transaction can handle the message.
     First {
-        /// The server process of the transaction, for [`end_process`](crate::store::TransactionStore::end_process). SQLite has
+        /// The server process of the transaction, for `end_process`. SQLite has
         /// none.
         process: Option<i32>,
     },

@@ -351,7 +351,7 @@ pub trait RelayStore: Dialect {
         async { Ok(None) }
     }
 
-    /// Notifies other processes: names of [`Signal`](crate::store::Signal)s, separated by spaces.
+    /// Notifies other processes: names of `Signal`s, separated by spaces.
     fn notify(
         _connection: &mut Self::Connection,
         _names: &Names,

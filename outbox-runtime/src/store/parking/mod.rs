@@ -37,7 +37,7 @@ pub(super) const ATTEMPTS_KEPT: i64 = 50;
 /// Parks messages, and returns them in order for a retry.
 pub trait ParkingStore: Dialect {
     /// Locks the shards that the instance owns in the given epochs until the transaction ends, and returns them with
-    /// their new [`parkings`](ShardLease::parkings). Fails unless the outbox matches the anchor.
+    /// their new `parkings`. Fails unless the outbox matches the anchor.
     fn lock_shards(
         connection: &mut Self::Connection,
         store: &TypedStore<Self>,

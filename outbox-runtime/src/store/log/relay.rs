@@ -105,7 +105,7 @@ pub struct LogRequest<'a> {
     /// Whether the database checks the sizes before it sends rows. This takes longer. Otherwise, rows that don't fit
     /// are sent and dropped.
     pub measured: bool,
-    /// In a measured read from a server, larger rows are [unreadable](crate::store::Unreadable::too_large) instead of being sent.
+    /// In a measured read from a server, larger rows are unreadable instead of being sent.
     pub max_row_bytes: usize,
     /// Whether the connection first drops its cached query plans.
     pub renews_plans: bool,

@@ -58,8 +58,9 @@ const EMPTIED: [&str; 2] = [
     "book/listings/tests/without_app/options.rs",
 ];
 
-/// The console's own tests cover the browser.
-const TESTS: &str = "not test(chromium_)";
+/// The console's own tests cover the browser. The slow tests repeat the same programs under load, which takes 15 minutes,
+/// except that of the tutorial: only it compiles the listings of the earlier steps.
+const TESTS: &str = "not (test(chromium_) or test(/(^|::)slow::/) and not test(each_step_))";
 
 /// Ends a test that hangs. The tutorial's tests compile the runtime first.
 const NEXTEST: &str = r#"[profile.default]

@@ -1,4 +1,4 @@
-//! What the features of the published crates enable, and what a program is told if it lacks one.
+//! What the features of the published crates enable, and the compile error of a program that lacks one.
 
 #![allow(clippy::expect_used, clippy::indexing_slicing)]
 

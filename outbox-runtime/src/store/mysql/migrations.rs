@@ -36,6 +36,7 @@ impl MigrationStore for MySql {
             "cancellations",
             include_str!("migrations/0024_cancellations.sql"),
         ),
+        (25, "effects", include_str!("migrations/0025_effects.sql")),
     ];
 
     /// That format never existed here.

@@ -50,6 +50,7 @@ impl MigrationStore for Postgres {
             "cancellations",
             include_str!("migrations/0024_cancellations.sql"),
         ),
+        (25, "effects", include_str!("migrations/0025_effects.sql")),
     ];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade.sql");

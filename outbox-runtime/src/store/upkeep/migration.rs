@@ -6,6 +6,7 @@ use std::future::Future;
 
 use sqlx::Pool;
 
+use crate::store::driver::render::OBJECTS;
 use crate::store::{Dialect, Error, Names, SqlResult, TransactionStore, TypedStore, Value};
 
 /// The migration that converts tables of format 1, which has used the numbers 1 to 7. It changes no other tables.
@@ -139,10 +140,15 @@ pub(crate) fn missing_migrations<DB: MigrationStore>(
 
 /// Adds the schema and the prefix to the SQL of a migration.
 pub(super) fn render_migration<DB: Dialect>(names: &Names, sql: &str) -> String {
-    // For a statement in a string, which rendering does not change.
-    let table = names.qualified_quoted(DB::QUOTE, "outbox_subscription");
-    let sql = names.render_quoted(DB::QUOTE, sql);
-    sql.replace("{outbox_subscription}", &table)
+    // A statement in a string, which rendering does not change, has the name of its table in braces.
+    let mut sql = names.render_quoted(DB::QUOTE, sql);
+    if sql.contains("ALTER TABLE {") {
+        for name in OBJECTS {
+            let table = names.qualified_quoted(DB::QUOTE, name);
+            sql = sql.replace(&format!("{{{name}}}"), &table);
+        }
+    }
+    sql
 }
 
 /// The checks of migrations.

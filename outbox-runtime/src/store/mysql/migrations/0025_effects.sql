@@ -1,0 +1,54 @@
+-- Stores the facts by which the runtime decides whether an effect has happened, and why a message waits. Each column may be
+-- NULL, because the previous release does not write it.
+--   outbox_parked_message.reason     why the message was parked
+--   outbox_parked_attempt.code       the kind of the failure
+--   outbox_parked_attempt.replay_id  the replay that holds the message
+
+-- MySQL has no IF NOT EXISTS for columns. If the table lacks the first one, the inner query reads the column of the outer
+-- query, which is the statement that adds them.
+SET @outbox_statement = (
+    SELECT coalesce((SELECT reason FROM (SELECT 1) AS one LEFT JOIN outbox_parked_message ON false), 'DO 0')
+    FROM (SELECT 'ALTER TABLE {outbox_parked_message} ADD reason VARCHAR(32)' AS reason) AS missing
+);
+PREPARE add_columns FROM @outbox_statement;
+EXECUTE add_columns;
+
+SET @outbox_statement = (
+    SELECT coalesce((SELECT code FROM (SELECT 1) AS one LEFT JOIN outbox_parked_attempt ON false), 'DO 0')
+    FROM (SELECT 'ALTER TABLE {outbox_parked_attempt} ADD code VARCHAR(32), ADD replay_id VARCHAR(32)' AS code) AS missing
+);
+PREPARE add_columns FROM @outbox_statement;
+EXECUTE add_columns;
+
+DEALLOCATE PREPARE add_columns;
+
+-- The view gets the column `reason`.
+CREATE OR REPLACE SQL SECURITY INVOKER VIEW outbox_parked AS
+SELECT
+    message.id, nullif(message.consumer, '@relay') AS consumer, message.lane,
+    CASE
+        WHEN message.lane IS NULL THEN 'discarded'
+        WHEN lane.waits_for IN ('operator', 'other_release') THEN 'dead'
+        WHEN lane.waits_for = 'retry' AND lane.attempts > 0 THEN 'retrying'
+        ELSE 'waiting'
+    END AS state,
+    lane.waits_for, nullif(oldest.id, message.id) AS waits_behind,
+    coalesce(if(message.lane IS NULL, failure.attempt, lane.attempts), 0) AS attempts,
+    lane.failing_since, lane.next_attempt_at, failure.cause AS last_cause,
+    CASE WHEN lane.attempts > 0 THEN lane.cause_id END AS cause_id,
+    message.parked_at, message.discarded_at, message.log_id, message.idempotency_key, message.message_id,
+    message.event_type, message.schema_version, message.aggregate_type, message.aggregate_id, message.sequence,
+    message.correlation_id, message.causation_id, message.producer, message.occurred_at, message.occurred_nanos,
+    message.traceparent, message.tracestate, message.headers, message.business_key, message.payload, message.reason
+FROM outbox_parked_message AS message
+LEFT JOIN outbox_parked_message AS oldest ON oldest.id = (
+    SELECT head.id FROM outbox_parked_message AS head FORCE INDEX (outbox_parked_message_lane)
+    WHERE head.consumer = message.consumer AND head.lane = message.lane ORDER BY head.id LIMIT 1
+)
+LEFT JOIN outbox_parked_lane AS lane ON lane.consumer = message.consumer AND lane.lane = message.lane
+    AND oldest.id = message.id
+LEFT JOIN outbox_parked_attempt AS failure
+    ON failure.id = (SELECT max(id) FROM outbox_parked_attempt WHERE parked_id = message.id);
+
+INSERT INTO outbox_migration (version, name, compatible_from) VALUES (25, 'effects', 1)
+ON DUPLICATE KEY UPDATE name = name;

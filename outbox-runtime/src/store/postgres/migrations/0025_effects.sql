@@ -1,0 +1,51 @@
+-- Stores the facts by which the runtime decides whether an effect has happened, and why a message waits. Each column may be
+-- NULL, because the previous release does not write it.
+--   outbox_parked_message.reason     why the message was parked
+--   outbox_parked_attempt.code       the kind of the failure
+--   outbox_parked_attempt.replay_id  the replay that holds the message
+
+ALTER TABLE outbox_parked_message ADD COLUMN IF NOT EXISTS reason text;
+
+ALTER TABLE outbox_parked_attempt ADD COLUMN IF NOT EXISTS code text, ADD COLUMN IF NOT EXISTS replay_id text;
+
+-- The view gets the column `reason`.
+CREATE OR REPLACE VIEW outbox_parked AS
+SELECT
+    message.id,
+    nullif(message.consumer, '@relay') AS consumer,
+    message.lane,
+    CASE
+        WHEN message.lane IS NULL THEN 'discarded'
+        WHEN head.waits_for IN ('operator', 'other_release') THEN 'dead'
+        WHEN head.waits_for = 'retry' AND head.attempts > 0 THEN 'retrying'
+        ELSE 'waiting'
+    END AS state,
+    head.waits_for,
+    message.waits_behind,
+    CASE
+        WHEN message.lane IS NULL THEN coalesce(
+            (SELECT attempt.attempt FROM outbox_parked_attempt AS attempt
+             WHERE attempt.parked_id = message.id ORDER BY attempt.id DESC LIMIT 1), 0)
+        ELSE coalesce(head.attempts, 0)
+    END AS attempts,
+    head.failing_since,
+    head.next_attempt_at,
+    (SELECT attempt.cause FROM outbox_parked_attempt AS attempt
+     WHERE attempt.parked_id = message.id ORDER BY attempt.id DESC LIMIT 1) AS last_cause,
+    CASE WHEN head.attempts > 0 THEN head.cause_id END AS cause_id,
+    message.parked_at, message.discarded_at, message.log_id, message.idempotency_key, message.message_id,
+    message.event_type, message.schema_version, message.aggregate_type, message.aggregate_id, message.sequence,
+    message.correlation_id, message.causation_id, message.producer, message.occurred_at, message.occurred_nanos,
+    message.traceparent, message.tracestate, message.headers, message.business_key, message.payload, message.reason
+FROM (
+    SELECT
+        parked.*,
+        (SELECT ahead.id FROM outbox_parked_message AS ahead
+         WHERE ahead.consumer = parked.consumer AND ahead.lane = parked.lane AND ahead.id < parked.id
+         ORDER BY ahead.id LIMIT 1) AS waits_behind
+    FROM outbox_parked_message AS parked
+) AS message
+LEFT JOIN outbox_parked_lane AS head
+    ON head.consumer = message.consumer AND head.lane = message.lane AND message.waits_behind IS NULL;
+
+INSERT INTO outbox_migration (version, name, compatible_from) VALUES (25, 'effects', 1);

@@ -36,7 +36,8 @@ pub enum ReserveResult {
     },
     /// The message was already handled.
     Duplicate,
-    /// An earlier message of its lane is parked. No row was written.
+    /// An earlier message of its lane is parked. No row was written. A cancelled or discarded message can have this
+    /// result too, and parking then skips it.
     LaneParked,
 }
 
@@ -69,7 +70,7 @@ pub trait InboxStore: Dialect {
     /// Inserts the inbox row of a message in the transaction of `connection`.
     ///
     /// If another open transaction has inserted the same key, the call waits until that transaction ends. A duplicate
-    /// does not abort the transaction.
+    /// does not abort the transaction. A message that was cancelled or discarded gets no row, whatever its key is.
     fn reserve_key(
         connection: &mut Self::Connection,
         store: &TypedStore<Self>,
@@ -118,7 +119,9 @@ impl Store {
             .sql
             .inbox_done
             .bind(reservation.consumer)
-            .bind(reservation.idempotency_key);
+            .bind(reservation.idempotency_key)
+            .bind(reservation.metadata.message_id.as_uuid())
+            .bind(reservation.metadata.republish_run());
         query
             .one(connection)
             .await

@@ -24,6 +24,7 @@ impl InboxStore for MySql {
             reservation.metadata.event_type.as_str().into(),
             reservation.lane.into(),
             reservation.token.into(),
+            reservation.metadata.republish_run().into(),
         ];
         insert(connection, &store.own.inbox_reserve, &values).await
     }
@@ -53,6 +54,7 @@ impl InboxStore for MySql {
                 reservations.first().map(|one| one.consumer).into(),
                 rows,
                 Value::texts(all().map(|one| one.lane)),
+                Value::Uuids(all().map(|one| one.metadata.message_id.as_uuid()).collect()),
             ];
             let together = insert(connection, &store.own.inbox_reserve_all, &values).await?;
             for &reservation in reservations {

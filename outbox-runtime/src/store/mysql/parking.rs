@@ -55,6 +55,7 @@ impl ParkingStore for MySql {
             .bind(to_park.idempotency_key);
         match check
             .bind(to_park.message.metadata.message_id.as_uuid())
+            .bind(to_park.message.metadata.republish_run())
             .one(connection)
             .await?
         {

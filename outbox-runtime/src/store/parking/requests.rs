@@ -167,7 +167,7 @@ pub enum ParkResult {
     First,
     /// It waits behind others of its lane.
     Behind,
-    /// It was already parked.
+    /// It was already parked, or was cancelled or discarded.
     AlreadyParked,
     /// It was already handled, so it was not parked.
     AlreadyHandled,

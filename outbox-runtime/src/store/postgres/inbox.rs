@@ -24,6 +24,7 @@ impl InboxStore for Postgres {
                 .bind(reservation.metadata.message_id.as_uuid())
                 .bind(reservation.metadata.event_type.as_str())
                 .bind(reservation.lane)
+                .bind(reservation.metadata.republish_run())
                 .fetch_optional(&mut *connection)
                 .await
                 .map_err(Error::database(RESERVING))?;
@@ -43,7 +44,7 @@ impl InboxStore for Postgres {
                 (false, false) => {}
             }
         }
-        // The consumer parks the message and retries it.
+        // The consumer parks the message and retries it, unless it was cancelled or discarded.
         Ok(ReserveResult::LaneParked)
     }
 
@@ -58,6 +59,9 @@ impl InboxStore for Postgres {
                 reservations.iter().map(|one| one.idempotency_key),
             ))
             .bind(Vec::from_iter(reservations.iter().map(|one| one.lane)))
+            .bind(Vec::from_iter(
+                (reservations.iter()).map(|one| one.metadata.message_id.as_uuid()),
+            ))
             .fetch_one(connection)
             .await
     }
@@ -81,6 +85,9 @@ impl InboxStore for Postgres {
                         all().map(|one| one.metadata.event_type.as_str()),
                     ))
                     .bind(Vec::from_iter(all().map(|one| one.lane)))
+                    .bind(Vec::from_iter(
+                        all().map(|one| one.metadata.republish_run()),
+                    ))
                     .fetch_one(&mut *connection)
                     .await
                     .map_err(Error::database(RESERVING))?;

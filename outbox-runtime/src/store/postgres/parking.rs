@@ -107,6 +107,7 @@ impl ParkingStore for Postgres {
             columns.failed_release,
             one.failure.map(ParkedFailure::cause_id),
             one.call,
+            metadata.republish_run(),
         );
         let result = |row: &PgRow| {
             Ok(match decode(row)? {

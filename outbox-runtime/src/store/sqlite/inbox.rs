@@ -15,6 +15,7 @@ impl InboxStore for Sqlite {
             .bind(reservation.metadata.message_id.as_uuid())
             .bind(reservation.metadata.event_type.as_str())
             .bind(reservation.lane)
+            .bind(reservation.metadata.republish_run())
             .execute(&mut *connection)
             .await
             .map_err(Error::database(RESERVING))?;

@@ -91,7 +91,8 @@ impl ParkingStore for Sqlite {
             .park_check
             .bind(to_park.consumer)
             .bind(to_park.idempotency_key)
-            .bind(metadata.message_id.as_uuid());
+            .bind(metadata.message_id.as_uuid())
+            .bind(metadata.republish_run());
         match check.one(connection).await? {
             (true, _) => return Ok(ParkResult::AlreadyHandled),
             (false, true) => return Ok(ParkResult::AlreadyParked),

@@ -86,9 +86,11 @@ due AS MATERIALIZED (
     WHERE CASE
         WHEN given.id IS NULL THEN
             (SELECT true FROM outbox_parked_lane WHERE consumer = given.consumer AND lane = given.lane) IS NULL
-            -- It can have a lane of its own.
+            AND (SELECT true FROM inbox_cancellation WHERE message_id = given.message_id AND consumer = given.consumer) IS NULL
+            -- It can have a lane of its own, or be discarded.
             AND (
-                SELECT bool_or(consumer = given.consumer AND lane IS NOT NULL) FROM outbox_parked_message
+                SELECT bool_or(consumer = given.consumer OR lane IS NULL AND consumer IN ('', '@relay'))
+                FROM outbox_parked_message
                 WHERE message_id = given.message_id
             ) IS NOT TRUE
         ELSE (

@@ -1,16 +1,22 @@
 -- Parks messages of consumers, unless they were already handled or parked. The arrays have one element for each: $1
 -- consumers, $2 lanes, $3 idempotency keys, $4 causes, $5 seconds until the retries, $21 what a new lane waits for, $22
--- the releases that could not decode them, $23 cause ids, $24 the names of their external calls. A message without a
--- cause has not failed. Returns for each whether it was already handled, whether it was parked, and whether it is the
--- first of its lane.
+-- the releases that could not decode them, $23 cause ids, $24 the names of their external calls, $25 the runs that
+-- have republished them. A message without a cause has not failed. A cancelled or discarded one is not parked. Returns for
+-- each whether it was already handled, whether it was parked, and whether it is the first of its lane.
 WITH given AS MATERIALIZED (
     SELECT
         given.*,
         (SELECT true FROM inbox_message WHERE consumer = given.consumer AND idempotency_key = given.key) AS is_handled,
-        (
-            SELECT true FROM outbox_parked_message
-            WHERE message_id = given.message_id AND consumer = given.consumer AND lane IS NOT NULL
-            LIMIT 1
+        coalesce(
+            (SELECT true FROM inbox_cancellation WHERE message_id = given.message_id AND consumer = given.consumer),
+            (
+                SELECT true FROM outbox_parked_message
+                WHERE message_id = given.message_id AND CASE
+                    WHEN lane IS NOT NULL THEN consumer = given.consumer
+                    ELSE consumer IN (given.consumer, '', '@relay') AND (given.run IS NULL OR strpos(headers, given.run) > 0)
+                END
+                LIMIT 1
+            )
         ) AS is_parked
     FROM unnest(
         (SELECT $1::text[]), (SELECT $2::text[]), (SELECT $3::text[]), (SELECT $4::text[]), (SELECT $5::float8[]),
@@ -18,11 +24,11 @@ WITH given AS MATERIALIZED (
         (SELECT $11::bigint[]), (SELECT $12::text[]), (SELECT $13::text[]), (SELECT $14::text[]),
         (SELECT $15::timestamptz[]), (SELECT $16::bigint[]), (SELECT $17::text[]), (SELECT $18::text[]),
         (SELECT $19::text[]), (SELECT $20::text[]), (SELECT $21::text[]), (SELECT $22::text[]), (SELECT $23::bigint[]),
-        (SELECT $24::text[])
+        (SELECT $24::text[]), (SELECT $25::text[])
     ) WITH ORDINALITY AS given (
         consumer, lane, key, cause, delay, message_id, event_type, schema_version, aggregate_type, aggregate_id,
         sequence, correlation_id, causation_id, producer, occurred_at, occurred_nanos, traceparent, tracestate,
-        headers, payload, waits_for, failed_release, cause_id, call_name, place
+        headers, payload, waits_for, failed_release, cause_id, call_name, run, place
     )
     -- The planner then expects one row, and uses the indexes even while the tables are small.
     LIMIT (SELECT cardinality($1::text[]))

@@ -22,9 +22,9 @@ mod transaction_end;
 /// The parts of the database port that our tests call directly.
 pub mod store {
     pub use crate::store::{
-        Dialect, FailedRetry, InboxStore, LaneRequest, LogContent, LogRead, LogRequest,
-        MessageToPark, ParkResult, ParkedFailure, ParkingStore, RelayStore, Reservation,
-        ReserveResult, Role, ShardSet, TakeResult,
+        Dialect, FailedRetry, FailureCode, InboxStore, LaneRequest, LogContent, LogRead,
+        LogRequest, MessageToPark, ParkResult, ParkedFailure, ParkingStore, RelayStore,
+        Reservation, ReserveResult, Role, ShardSet, TakeResult,
     };
 }
 

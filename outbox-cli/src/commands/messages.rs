@@ -6,8 +6,8 @@ mod show;
 
 use anyhow::{Result, ensure};
 use outbox_runtime::dead_letters::{
-    Cause, Causes, MAX_COUNT, OperatorAction, Page, ParkedFilter, ParkedId, ParkedMessage,
-    ParkedState, Refusal,
+    Cause, Causes, MAX_COUNT, OperatorAction, Page, ParkReason, ParkedFilter, ParkedId,
+    ParkedMessage, ParkedState, Refusal,
 };
 use outbox_runtime::inspect::text::option;
 pub(super) use outbox_runtime::inspect::text::shorten;
@@ -203,6 +203,7 @@ impl Report for OfService<'_, Page> {
             [
                 message.id.to_string(),
                 message.state.as_str().to_owned(),
+                or_dash(message.reason.map(ParkReason::as_str)),
                 consumer(message.consumer.as_deref()),
                 shorten(message.tenant.as_deref().unwrap_or_default(), 100),
                 shorten(&message.event_type, 60),
@@ -216,6 +217,7 @@ impl Report for OfService<'_, Page> {
             [
                 "id",
                 "state",
+                "reason",
                 "consumer",
                 "tenant",
                 "event",

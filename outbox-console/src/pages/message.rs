@@ -1,5 +1,7 @@
 use maud::{Html, html};
-use outbox_runtime::dead_letters::{NextStep, ParkedDetails, ParkedMessage, ParkedState, Refusal};
+use outbox_runtime::dead_letters::{
+    NextStep, ParkReason, ParkedDetails, ParkedMessage, ParkedState, Refusal,
+};
 
 use super::messages::{of_consumer, tenant};
 use crate::failure::{Failure, Result};
@@ -94,6 +96,7 @@ fn fields(service: &str, details: &ParkedDetails) -> Html {
         ("Producer", or_dash(message.producer.as_deref().map(short))),
         ("Message id", process(&message.message_id.to_string())),
         ("Parked", time(message.parked_at)),
+        ("Reason", or_dash(message.reason.map(ParkReason::as_str))),
         ("Next attempt", or_dash(message.next_attempt_at.map(time))),
         ("Cause", or_dash(cause)),
         ("Waiting behind it", behind),

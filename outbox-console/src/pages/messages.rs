@@ -146,6 +146,7 @@ pub(super) fn list<'a>(
             },
             html! {
                 (parked_state(message.state))
+                @if let Some(reason) = message.reason { small { "reason: " (reason.as_str()) } }
                 @if message.failure_event.is_some() { small { "failure event raised" } }
                 @if message.waits_for_rate { small { "for the rate limit" } }
                 @if message.behind > 0 { small { (count(message.behind)) " behind it" } }

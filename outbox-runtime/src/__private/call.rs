@@ -4,7 +4,7 @@ use sqlx::error::BoxDynError;
 
 use crate::domain::InvalidValue;
 use crate::handler::{
-    Answer, CallError, CallRegistration, HandlerError, Lookup, RequestError, RequestResult,
+    Answer, CallError, CallRegistration, HandlerError, Lookup, Refusal, RequestError, RequestResult,
 };
 use crate::store::commit::storable;
 
@@ -88,10 +88,13 @@ impl<T> AnswerCodec<T> {
         (self.decode)(json.unwrap_or_default())
             .map(Answer)
             .map_err(|error| {
-                HandlerError::undecodable(format!(
-                    "{}: {error}",
-                    crate::store::stored_texts::UNDECODABLE_ANSWER
-                ))
+                HandlerError::refused(
+                    Refusal::UndecodableAnswer,
+                    format!(
+                        "{}: {error}",
+                        crate::store::stored_texts::UNDECODABLE_ANSWER
+                    ),
+                )
             })
     }
 }

@@ -105,8 +105,10 @@ pub struct HandlerError {
 /// Why the runtime did not call a handler.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Refusal {
-    /// The program can't decode the event or the answer. Another release may be able to.
+    /// The program can't decode the event. Another release may be able to.
     Undecodable,
+    /// The same for the stored answer of its external call.
+    UndecodableAnswer,
     /// The same for the stored saga.
     UnreadableSaga,
     /// The saga has not started.
@@ -134,7 +136,7 @@ impl HandlerError {
         }
     }
 
-    /// Creates the error for an event or an answer that the program can't decode.
+    /// Creates the error for an event that the program can't decode.
     pub(crate) fn undecodable(source: impl Into<BoxError>) -> Self {
         Self::refused(Refusal::Undecodable, source)
     }

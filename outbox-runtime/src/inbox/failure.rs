@@ -14,6 +14,7 @@ use crate::error::error_text::{self, with_causes};
 use crate::handler::{Classify, FailureKind, HandlerError, Refusal};
 use crate::policy::backoff::Backoff;
 use crate::store::Error;
+pub(super) use crate::store::FailureCode as FailureCause;
 use crate::store::stored_texts::UNDECODABLE;
 use crate::unit_of_work::{
     Notes, is_database_failure, is_serialization_failure, is_version_conflict,
@@ -47,56 +48,14 @@ pub(crate) struct Failure {
     /// The message waits for the number before it.
     #[cfg(feature = "sequences")]
     pub(super) early: Option<Box<EarlyMessage>>,
+    /// The replay that holds the message.
+    pub(super) replay_id: Option<String>,
     /// The retry waits at least this long, whatever the backoff.
     pub(super) min_delay: Duration,
     /// It may have had its effect, and each retry may have it again.
     pub(super) repeats_effect: bool,
     /// The error with its causes.
     pub(super) reason: String,
-}
-
-/// What has caused a [`Failure`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum FailureCause {
-    /// The handler failed, and neither the event nor the service's own database is the cause. So a dependency of the
-    /// handler may be down.
-    Handler,
-    /// The service's own database failed, or the runtime refused the message.
-    Runtime,
-    /// The wait for its inbox row has timed out, because another instance is running its handler. It is not counted.
-    RunsElsewhere,
-    /// Another unit of work has changed the aggregate.
-    Conflict,
-    /// A conflict in an `add` of an id that the handler did not find. It persists if loads skip the row.
-    LostRace,
-    /// The program could not decode the event. Another release may be able to.
-    Undecodable,
-    /// The program could not read the saga, so it can handle none of its messages. Another release may be able to.
-    UnreadableSaga,
-    /// The message waits for the start of its saga, or in the lane of its number.
-    Early,
-    /// No program of the service has the handler any more, or the message is too late for its saga or its stream. It
-    /// is a dead letter that blocks no other message.
-    Ended,
-    /// The message has crashed the process, so it is not retried, whatever the retry policy.
-    Crash,
-    /// The call is suspected of a crash, and other suspects come first. Nothing was sent, so no limit of attempts ends it.
-    AfterSuspects,
-}
-
-impl FailureCause {
-    pub(super) const fn is_conflict(self) -> bool {
-        matches!(self, Self::Conflict | Self::LostRace)
-    }
-
-    pub(super) const fn is_undecodable(self) -> bool {
-        matches!(self, Self::Undecodable | Self::UnreadableSaga)
-    }
-
-    /// Whether the message keeps its place in the lane, whatever the retry policy.
-    pub(super) const fn keeps_lane(self) -> bool {
-        matches!(self, Self::Early | Self::UnreadableSaga)
-    }
 }
 
 /// A parked message that is still early.
@@ -113,6 +72,7 @@ impl Failure {
         let source = error.get_ref();
         let cause = match error.refusal() {
             Some(Refusal::Undecodable) => FailureCause::Undecodable,
+            Some(Refusal::UndecodableAnswer) => FailureCause::UndecodableAnswer,
             Some(Refusal::UnreadableSaga) => FailureCause::UnreadableSaga,
             Some(Refusal::TooEarly) => FailureCause::Early,
             Some(Refusal::TooLate) => FailureCause::Ended,
@@ -174,8 +134,13 @@ impl Failure {
 
     /// The handler was not called, because a retry could not change the result.
     pub(super) fn refused(reason: impl Into<String>) -> Self {
+        Self::refused_as(FailureCause::Runtime, reason)
+    }
+
+    /// Like [`refused`](Self::refused), with a cause by which other code decides.
+    pub(super) fn refused_as(cause: FailureCause, reason: impl Into<String>) -> Self {
         Self {
-            cause: FailureCause::Runtime,
+            cause,
             raises_event: false,
             ..Self::of_handler(&HandlerError::permanent(reason.into()))
         }
@@ -183,10 +148,13 @@ impl Failure {
 
     /// There is no handler for an event that was parked without a consumer.
     pub(super) fn without_handler(metadata: &Metadata) -> Self {
-        Self::refused(match is_undecoded(metadata) {
-            true => format!("{UNDECODABLE}; ask the sender to publish it again, and discard it"),
-            false => describe_unhandled(metadata),
-        })
+        match is_undecoded(metadata) {
+            true => Self::refused_as(
+                FailureCause::InvalidMessage,
+                format!("{UNDECODABLE}; ask the sender to publish it again, and discard it"),
+            ),
+            false => Self::refused_as(FailureCause::NoHandler, describe_unhandled(metadata)),
+        }
     }
 
     /// No program of the service has the consumer's handler for a parked message any more.
@@ -196,10 +164,7 @@ impl Failure {
              and requeue it",
             metadata.event_type
         );
-        Self {
-            cause: FailureCause::Ended,
-            ..Self::refused(reason)
-        }
+        Self::refused_as(FailureCause::Ended, reason)
     }
 
     fn new(kind: FailureKind, cause: FailureCause, error: &(dyn StdError + 'static)) -> Self {
@@ -211,6 +176,7 @@ impl Failure {
             raises_event: !cause.is_undecodable(),
             #[cfg(feature = "sequences")]
             early: None,
+            replay_id: None,
             min_delay: Duration::ZERO,
             repeats_effect: false,
             reason: with_causes(error),

@@ -16,7 +16,7 @@ use crate::domain::Message;
 use crate::error::error_text;
 use crate::service::WriteTransaction;
 use crate::store::stored_texts::REUSED_KEY;
-use crate::store::{Error, Reservation, Session, TakenMessage};
+use crate::store::{Error, FailureCode, Reservation, Session, TakenMessage};
 use crate::telemetry::spans::log_parent;
 
 const CHECKING: &str = "checking an idempotency key";
@@ -230,9 +230,12 @@ pub(super) async fn key_of_parked(
 
 /// The failure of a message whose key belongs to another one.
 pub(super) fn reused_key() -> Failure {
-    Failure::refused(format!(
-        "{REUSED_KEY}was handled under the same key, which is built from the sequence; if the \
+    Failure::refused_as(
+        FailureCode::ReusedKey,
+        format!(
+            "{REUSED_KEY}was handled under the same key, which is built from the sequence; if the \
          producer's database was restored, this is a new event: requeue it; if the producer has sent the same event \
          again, discard it"
-    ))
+        ),
+    )
 }

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::JobHandle;
 use crate::handler::HandlerRegistration;
 use crate::inbox::resolve_names;
-use crate::store::{Backend, Error, JobRow, Session, Store};
+use crate::store::{Backend, Error, JobRow, ParkReason, Session, Store};
 use crate::unit_of_work::Outbox;
 
 const READING: &str = "reading the states of jobs";
@@ -54,6 +54,9 @@ pub struct JobStatus {
     pub attempts: u32,
     /// The error of the last failed attempt, as operators see it: without passwords and the values of the payload.
     pub last_error: Option<String>,
+    /// Why it was parked, while it waits in the database. The reason may have ended since, as a pause does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub park_reason: Option<ParkReason>,
 }
 
 /// All that is stored about a job.
@@ -92,6 +95,7 @@ impl<DB: Backend> Outbox<DB> {
             state: job.state,
             attempts: u32::try_from(job.row.attempts).unwrap_or(u32::MAX),
             last_error: job.row.last_error,
+            park_reason: job.row.park_reason,
         };
         Ok(jobs.into_iter().map(status).collect())
     }

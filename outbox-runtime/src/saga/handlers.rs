@@ -23,7 +23,9 @@ use crate::domain::{DomainEvent, Envelope, MessageContext};
 use crate::error::error_text;
 use crate::handler::{HandlerCall, HandlerError, Refusal};
 use crate::service::AfterCommit;
-use crate::store::{Backend, Error, ParkedFailure, SagaRow, SagaStatus, millis_of_time, own_lane};
+use crate::store::{
+    Backend, Error, FailureCode, ParkedFailure, SagaRow, SagaStatus, millis_of_time, own_lane,
+};
 use crate::telemetry::spans::{self, log_parent};
 use crate::unit_of_work::{CommitProgress, Outbox, WrittenChanges};
 
@@ -126,9 +128,8 @@ async fn step_or_park<DB: Backend>(
         Err(error) if is_early(&error) && ignores_early => ignore(),
         Err(error) if can_move => {
             let wait = is_early(&error).then(|| ParkedFailure {
-                cause: error_text::of_error(&error),
                 retry_after: Some(ignores_after.unwrap_or(MAX_EARLY)),
-                failed_release: None,
+                ..ParkedFailure::dead(FailureCode::Early, error_text::of_error(&error))
             });
             saga.park(message, &key, wait.as_ref()).await.map(Ok)
         }

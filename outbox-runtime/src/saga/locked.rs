@@ -7,8 +7,8 @@ use super::raised::{cancel_scheduled, find_unhandled, remove_duplicates};
 use super::step::{Step, is_stored};
 use crate::domain::{AggregateRef, Message, MessageId, Metadata};
 use crate::store::{
-    Backend, EncodedEvent, Error, MessageToPark, ParkedFailure, SagaRow, SagaStatus, TakeResult,
-    from_millis, own_lane, time_of_millis,
+    Backend, EncodedEvent, Error, MessageToPark, ParkReason, ParkedFailure, SagaRow, SagaStatus,
+    TakeResult, from_millis, own_lane, time_of_millis,
 };
 use crate::telemetry::spans::log_parent;
 use crate::unit_of_work::{SagaEffects, UnitOfWork};
@@ -294,10 +294,11 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
         wait: Option<&ParkedFailure>,
     ) -> Result<(), Error> {
         let lane = lane_of(&self.row);
+        let reason = wait.map_or(ParkReason::Saga, |wait| wait.code.park_reason());
         let to_park = MessageToPark {
             lane: Some(&lane),
             failure: wait,
-            ..MessageToPark::untried(&self.row.saga, Some(inbox_key), message)
+            ..MessageToPark::untried(&self.row.saga, Some(inbox_key), message, reason)
         };
         let (connection, store) = self.unit_of_work.store().await?;
         store

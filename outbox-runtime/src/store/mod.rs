@@ -23,7 +23,7 @@
 //!
 //! The tables of aggregates belong to the user. `mapping/` generates their SQL.
 //!
-//! `stored_texts/` has the stored sentences by which programs decide, and `marks.rs` the keys of marked rows.
+//! `stored_texts/` has the stored sentences whose words must not change, and `marks.rs` the keys of marked rows.
 
 pub(crate) mod commit;
 mod driver;
@@ -143,6 +143,7 @@ pub use parking::message::{
     ParkedMessage, ParkedState,
 };
 pub(crate) use parking::note::NoteRow;
+pub use parking::reason::{FailureCode, ParkReason};
 pub(crate) use parking::requests::EventToPark;
 pub use parking::requests::{
     DueEvent, DueLane, DueRequest, FailedRetry, LaneRequest, MessageToPark, ParkResult,

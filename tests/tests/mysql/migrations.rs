@@ -72,7 +72,7 @@ async fn a_migration_without_the_privilege_alter_fails_and_continues_with_it() {
     let create = AssertSqlSafe(format!("CREATE USER {users}"));
     pool.execute(create).await.unwrap();
     let earlier = "SELECT, INSERT, UPDATE, CREATE, REFERENCES, CREATE VIEW, DROP";
-    for (privileges, expected) in [(earlier, &[23, 24][..]), ("ALTER", &[])] {
+    for (privileges, expected) in [(earlier, &[23, 24, 25][..]), ("ALTER", &[])] {
         let grant = AssertSqlSafe(format!("GRANT {privileges} ON * TO {users}"));
         pool.execute(grant).await.unwrap();
         let options = (*pool.connect_options()).clone().username(&name);

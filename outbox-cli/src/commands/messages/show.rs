@@ -1,5 +1,5 @@
 use anyhow::{Context, Result};
-use outbox_runtime::dead_letters::{ParkedDetails, Refusal};
+use outbox_runtime::dead_letters::{ParkReason, ParkedDetails, Refusal};
 use outbox_runtime::operations::MessageRef;
 use serde::{Serialize, Serializer};
 
@@ -114,6 +114,7 @@ impl Shown<'_> {
             ("correlation id", or_dash(message.correlation_id.as_ref())),
             ("producer", or_dash(message.producer.as_ref())),
             ("parked", time(message.parked_at)),
+            ("reason", or_dash(message.reason.map(ParkReason::as_str))),
             ("next attempt", or_dash(message.next_attempt_at.map(time))),
             ("cause", or_dash(message.cause_id)),
             ("waiting behind it", count(message.behind)),

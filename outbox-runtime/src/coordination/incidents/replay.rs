@@ -6,14 +6,14 @@
 use super::{IncidentKind, Resolution};
 use crate::service::Service;
 use crate::store::marks::IncidentMark;
-use crate::store::{CauseId, Session, stored_texts};
+use crate::store::{Session, stored_texts};
 
 /// A pass of a broker over messages that the group has acknowledged before, by its id of 32 hexadecimal digits.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Replay<'a>(pub(crate) &'a str);
 
 impl Replay<'_> {
-    /// Why its messages are dead letters. They are found by the fingerprint of this text, so its words must not change.
+    /// Why its messages are dead letters. The previous release finds them by this text, so its words must not change.
     pub(crate) fn cause(self, service: &str) -> String {
         let remedy = IncidentKind::Replay.remedy(service);
         stored_texts::replay_cause(self.0, &remedy)
@@ -25,10 +25,7 @@ impl Replay<'_> {
         service: &Service,
         connection: &mut dyn Session,
     ) -> Result<u64, sqlx::Error> {
-        service
-            .store
-            .release_replay(connection, cause_id(), self.0)
-            .await
+        service.store.release_replay(connection, self.0).await
     }
 
     /// Stores the decision, and releases the dead letters.
@@ -46,21 +43,16 @@ impl Replay<'_> {
     }
 }
 
-/// The fingerprint leaves out the replay and the service.
-pub(crate) fn cause_id() -> CauseId {
-    CauseId::of(&Replay("0").cause(""))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::store::CauseId;
 
     #[test]
     fn the_cause_has_the_same_fingerprint_in_all_services_and_releases() {
         let id = "0193b5c2aaaa7bbbccccddddeeeeffff";
         let cause = Replay(id).cause("shop");
-        assert_eq!(CauseId::of(&cause), cause_id());
+        assert_eq!(CauseId::of(&cause), CauseId::REPLAY);
         assert_eq!(cause.get(7..39), Some(id));
-        assert_eq!(cause_id().to_string(), "7f090d14bf53");
     }
 }

@@ -1,6 +1,6 @@
 //! Why a message runs, waits or is parked. It has no I/O.
 //!
-//! Delivered and parked messages, batches and external calls all pass through [`decide`]. [`Wait`] and [`Park`] have the
+//! Delivered and parked messages, batches and external calls all pass through [`decide`]. [`Wait`] and [`ParkReason`] have the
 //! reasons, and the log shows those for parking at level DEBUG. The other reasons for a wait come before or after it:
 //!
 //! | a message waits | for | see |
@@ -19,6 +19,8 @@
 //! | parked | its turn under the rate limit of its call | `external_calls/rate/` |
 //! | parked | the number before it, or its saga | `sequence/mod.rs`, `saga/handlers.rs` |
 
+use crate::store::ParkReason;
+
 /// What wants to run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Work {
@@ -36,7 +38,7 @@ pub(crate) enum Work {
     InBacklog,
 }
 
-/// The state of the consumer, and what the work already has. [`Wait`] and [`Park`] describe the fields.
+/// The state of the consumer, and what the work already has. [`Wait`] and [`ParkReason`] describe the fields.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct State {
     pub(super) is_delayed: bool,
@@ -54,7 +56,7 @@ pub(super) enum Decision {
     /// It waits in memory, and asks again.
     Wait(Wait),
     /// A delivered message is parked without an attempt. A parked one stays.
-    Park(Park),
+    Park(ParkReason),
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -67,37 +69,19 @@ pub(super) enum Wait {
     Permit,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Park {
-    /// Another program takes it, or it is a dead letter.
-    NoHandler,
-    /// Its retry runs it. The broker can't drop it then.
-    DeliveryLimit,
-    /// Its retry makes the call.
-    NeedsCall,
-    /// The group has one position at the broker, so the others can pass only parked messages.
-    Backlog,
-    /// An operator has paused the consumer.
-    Paused,
-    /// New messages of several aggregates have failed with transient errors, and no probe has succeeded since.
-    CircuitOpen,
-    /// Slow handlers hold all slots of the consumer, or all permits. In memory, its messages would fill the prefetch.
-    Stalled,
-}
-
 /// The first rule that matches applies.
 pub(super) const fn decide(work: Work, state: State) -> Decision {
     let decision = match work {
-        Work::WithoutHandler => Decision::Park(Park::NoHandler),
-        Work::NearDeliveryLimit => Decision::Park(Park::DeliveryLimit),
+        Work::WithoutHandler => Decision::Park(ParkReason::NoHandler),
+        Work::NearDeliveryLimit => Decision::Park(ParkReason::DeliveryLimit),
         _ if state.is_delayed => return Decision::Wait(Wait::Delay),
-        Work::BeforeCall => Decision::Park(Park::NeedsCall),
-        Work::InBacklog => Decision::Park(Park::Backlog),
-        _ if state.is_paused => Decision::Park(Park::Paused),
-        Work::Ordinary if state.is_circuit_open => Decision::Park(Park::CircuitOpen),
-        _ if state.is_out_of_permits => Decision::Park(Park::Stalled),
+        Work::BeforeCall => Decision::Park(ParkReason::NeedsCall),
+        Work::InBacklog => Decision::Park(ParkReason::Backlog),
+        _ if state.is_paused => Decision::Park(ParkReason::Paused),
+        Work::Ordinary if state.is_circuit_open => Decision::Park(ParkReason::CircuitOpen),
+        _ if state.is_out_of_permits => Decision::Park(ParkReason::Stalled),
         _ if state.has_slot => Decision::Run,
-        _ if state.is_stalled => Decision::Park(Park::Stalled),
+        _ if state.is_stalled => Decision::Park(ParkReason::Stalled),
         _ => return Decision::Wait(Wait::Slot),
     };
     // Parking needs a connection, too.

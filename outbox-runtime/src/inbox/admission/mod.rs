@@ -31,6 +31,7 @@ use super::context::Context;
 use super::failure::Failure;
 use super::limits::{AllSlots, HandlerDelay, MAX_TRANSACTION_AGE, Permit, Slot, Slots};
 use super::pause_gates::Pass;
+use crate::store::ParkReason;
 
 pub(crate) struct Admission {
     context: Arc<Context>,
@@ -48,6 +49,8 @@ pub(crate) struct Ticket<'a> {
     slot: Option<Slot<'a>>,
     /// `None` if the message must be parked.
     pass: Option<Pass<'a>>,
+    /// Why it was not admitted.
+    pub(crate) park_reason: Option<ParkReason>,
     /// The holder sets it before it runs code of the user.
     pub(crate) guard: Option<RunGuard>,
     permit: Option<Permit>,
@@ -101,11 +104,11 @@ impl Admission {
                 has_permit: permit.is_some() || call.is_some(),
                 ..self.state(consumer, call, pass.is_none())
             };
-            let running = match decide(work, state) {
-                Decision::Run => slot.zip(pass),
+            let (running, park_reason) = match decide(work, state) {
+                Decision::Run => (slot.zip(pass), None),
                 Decision::Park(reason) => {
                     debug!(consumer, call, ?reason, "a message can't run now");
-                    None
+                    (None, Some(reason))
                 }
                 Decision::Wait(reason) => {
                     drop((pass, permit.take()));
@@ -134,6 +137,7 @@ impl Admission {
                 call,
                 slot,
                 pass,
+                park_reason,
                 guard: None,
                 permit,
             });

@@ -12,12 +12,17 @@ use super::steps::Attempts;
 use crate::error::error_text;
 use crate::inbox::effect::Effect;
 use crate::inbox::keys::KeyedMessage;
-use crate::inbox::parking::dead;
-use crate::store::{Error, FailedRetry, MessageToPark, Reservation};
+use crate::store::{
+    Error, FailedRetry, FailureCode, MessageToPark, ParkReason, ParkedFailure, Reservation,
+};
 use crate::unit_of_work::CommitProgress;
 
 const CAUSE: &str = "TRUNCATE, other DDL or COMMIT in the handler has stored only its first changes; remove that \
     statement, and undo those changes before you requeue the message";
+
+fn committed_early() -> ParkedFailure {
+    ParkedFailure::dead(FailureCode::Runtime, CAUSE.to_owned())
+}
 const CHECKING: &str = "checking whether a failed handler has committed";
 const TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -96,7 +101,7 @@ impl Attempts {
             if reservation.is_called {
                 let consumer = item.handler.registration.consumer;
                 self.parking
-                    .count_failure(consumer, item.message, &dead(CAUSE.to_owned()));
+                    .count_failure(consumer, item.message, &committed_early());
             }
         }
         is_committed
@@ -119,7 +124,7 @@ impl Attempts {
             if !undo.await.map_err(Error::database(CHECKING))? {
                 return Ok(false);
             }
-            match (item.parked, open.is_called.then(|| dead(CAUSE.to_owned()))) {
+            match (item.parked, open.is_called.then(committed_early)) {
                 (Some(_), None) => {}
                 (Some((_, taken)), Some(failure)) => {
                     // Taking the message has reset the attempts of its lane.
@@ -140,6 +145,7 @@ impl Attempts {
                             reservation.consumer,
                             Some(&open.key),
                             item.message,
+                            ParkReason::Failed,
                         )
                     };
                     self.parking.park_in(&mut transaction, to_park).await?;

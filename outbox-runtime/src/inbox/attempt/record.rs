@@ -13,7 +13,6 @@ use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
 use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::incidents::RecentCommits;
-use crate::store::stored_texts::is_replay;
 use crate::telemetry::metrics::HANDLE_DELAY;
 use crate::telemetry::spans;
 use crate::unit_of_work::Footprint;
@@ -112,9 +111,12 @@ impl<'a> Attempt<'a> {
         spans::failed(span, failure.name());
         span.in_scope(|| debug!(reason, "attempt failed"));
         // The health reports a replay.
-        let is_expected =
-            failure.cause.is_conflict() || failure.cause == FailureCause::RunsElsewhere;
-        if !is_expected && !is_replay(reason) {
+        let is_expected = failure.cause.is_conflict()
+            || matches!(
+                failure.cause,
+                FailureCause::RunsElsewhere | FailureCause::Replay
+            );
+        if !is_expected {
             let (id, event) = (metadata.message_id, &metadata.event_type);
             let text = format!(
                 "consumer {consumer} failed: {reason} (message {id}, {event}, attempt {attempt})"

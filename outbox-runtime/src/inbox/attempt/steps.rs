@@ -31,7 +31,7 @@ use crate::inbox::parking::Parking;
 use crate::inbox::prechecks::{AddedHandlers, Prechecks, Verdict};
 use crate::inbox::sharing::Sharing;
 use crate::service::{AfterCommit, WriteTransaction, dead_connection};
-use crate::store::{Error, MessageToPark, ParkResult, ReserveResult};
+use crate::store::{Error, MessageToPark, ParkReason, ParkResult, ReserveResult};
 use crate::unit_of_work::{CommitProgress, WrittenChanges};
 
 /// Maximum time for which a batch of grouped handlers waits for a row. It holds many others, in no order that the rest of
@@ -254,7 +254,12 @@ impl Attempts {
         for (index, (row, attempt)) in rows.iter_mut().zip(attempts).enumerate() {
             let (consumer, key) = (row.item.handler.registration.consumer, row.keyed().key);
             if row.result == ReserveResult::LaneParked {
-                let to_park = MessageToPark::untried(consumer, Some(key), row.item.message);
+                let to_park = MessageToPark::untried(
+                    consumer,
+                    Some(key),
+                    row.item.message,
+                    ParkReason::Behind,
+                );
                 let parked = Box::pin(self.parking.park_in(transaction, to_park)).await?;
                 if matches!(parked, ParkResult::First | ParkResult::Behind) {
                     attempt.effect = Effect::Parked;

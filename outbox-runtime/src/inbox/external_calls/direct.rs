@@ -28,7 +28,7 @@ use crate::inbox::admission::{Ticket, Work};
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
 use crate::service::fault_point;
-use crate::store::{DueLane, Error, MessageToPark, ParkResult, TakenMessage};
+use crate::store::{DueLane, Error, MessageToPark, ParkReason, ParkResult, TakenMessage};
 use crate::telemetry::metrics::CALL_MESSAGES;
 
 /// The interval in which a message checks whether it must be parked.
@@ -253,7 +253,8 @@ impl ExternalCalls {
             pending.handler.registration.consumer,
             &pending.taken.message,
         );
-        let to_park = MessageToPark::untried(consumer, Some(&pending.idempotency_key), message);
+        let key = Some(&*pending.idempotency_key);
+        let to_park = MessageToPark::untried(consumer, key, message, ParkReason::NeedsCall);
         let park = async {
             let (store, failed) = (self.context.store(), || Error::database(PARKING));
             fault_point(Point::BeforePark, failed()).await?;

@@ -17,7 +17,7 @@ use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
 use crate::lock::lock;
 use crate::service::WriteTransaction;
-use crate::store::Error;
+use crate::store::{Error, FailureCode};
 
 /// How far the broker's clock may be ahead of the database's, in milliseconds.
 const CLOCK_SKEW: i64 = 60_000;
@@ -61,7 +61,13 @@ impl ReplayCheck {
             return Ok(decision == Resolution::Drop.as_str());
         }
         lock(&self.refusals).insert(replay.0.to_owned(), Instant::now());
-        Err(Failure::refused(replay.cause(self.context.service.name())))
+        Err(Failure {
+            replay_id: Some(replay.0.to_owned()),
+            ..Failure::refused_as(
+                FailureCode::Replay,
+                replay.cause(self.context.service.name()),
+            )
+        })
     }
 
     /// The ids of the replays whose messages were refused recently.

@@ -10,7 +10,6 @@ use crate::handler::FailureKind;
 use crate::inbox::failure::{Failure, FailureCause};
 use crate::policy::backoff::Backoff;
 use crate::policy::retry::RetryPolicy;
-use crate::store::stored_texts::is_replay;
 use crate::store::{ParkedFailure, TakenMessage, own_lane};
 
 /// The failed attempts of one consumer with a delivered message.
@@ -77,7 +76,8 @@ pub(super) fn verdict(
     let attempt = taken.map_or(1, |taken| taken.attempts.saturating_add(1));
     let failing_for = taken.map_or(Duration::ZERO, |taken| taken.failing_for);
     let retry_after = match failure.cause {
-        FailureCause::Ended | FailureCause::Crash => None,
+        cause if cause.leaves_lane() => None,
+        FailureCause::Crash => None,
         FailureCause::AfterSuspects => Some(SUSPECT_DELAY),
         _ => policy.retry_after(is_permanent, attempt, failing_for, backoff),
     };
@@ -102,8 +102,8 @@ pub(super) fn needs_own_lane(
 ) -> bool {
     let is_blocking = metadata.republished_for().is_none() && policy.waits_behind_dead();
     // The messages of a replay keep their order until the operator's decision.
-    let is_blocking = is_blocking || is_replay(&parked.cause);
-    parked.retry_after.is_none() && !is_blocking
+    let is_blocking = is_blocking || parked.code == FailureCause::Replay;
+    parked.code.leaves_lane() || (parked.retry_after.is_none() && !is_blocking)
 }
 
 /// The lane to which a parked message moves after it has failed again. Returns `None` if it stays in `lane`.
@@ -111,22 +111,11 @@ pub(super) fn next_lane(
     policy: RetryPolicy,
     metadata: &Metadata,
     lane: &str,
-    failure: &Failure,
     parked: &ParkedFailure,
 ) -> Option<String> {
     let own_lane = own_lane(metadata.message_id);
-    let continues =
-        failure.cause == FailureCause::Ended || needs_own_lane(policy, metadata, parked);
-    (continues && !failure.cause.keeps_lane() && own_lane != lane).then_some(own_lane)
-}
-
-/// A failure after which the message is a dead letter.
-pub(crate) const fn dead(cause: String) -> ParkedFailure {
-    ParkedFailure {
-        cause,
-        retry_after: None,
-        failed_release: None,
-    }
+    let continues = needs_own_lane(policy, metadata, parked);
+    (continues && !parked.code.keeps_lane() && own_lane != lane).then_some(own_lane)
 }
 
 #[cfg(test)]
@@ -252,12 +241,10 @@ mod tests {
 
     #[test]
     fn a_dead_letter_blocks_its_lane_unless_it_is_republished_or_ended() {
-        let (policy, dead) = (
-            RetryPolicy::new().on_dead(OnDead::Wait),
-            dead(String::new()),
-        );
+        let policy = RetryPolicy::new().on_dead(OnDead::Wait);
         let moves = |metadata: &Metadata, failure: &Failure| {
-            next_lane(policy, metadata, "Order/1", failure, &dead).is_some()
+            let dead = ParkedFailure::dead(failure.cause, String::new());
+            next_lane(policy, metadata, "Order/1", &dead).is_some()
         };
         let metadata = message().metadata;
         assert!(!moves(&metadata, &transient()));

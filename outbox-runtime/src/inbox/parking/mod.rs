@@ -6,7 +6,7 @@ mod failure_event;
 use std::sync::Arc;
 use std::time::Duration;
 
-pub(crate) use self::decision::{AfterFailure, EarlierAttempts, dead};
+pub(crate) use self::decision::{AfterFailure, EarlierAttempts};
 use tracing::Level;
 
 use self::decision::{Verdict, needs_own_lane, next_lane, verdict};
@@ -21,8 +21,8 @@ use crate::domain::Message;
 use crate::fault::Point;
 use crate::service::{WriteTransaction, fault_point, store_write};
 use crate::store::{
-    CallRow, DueLane, Error, FailedRetry, MessageToPark, ParkResult, ParkedFailure, Signal,
-    TakenMessage, own_lane,
+    CallRow, DueLane, Error, FailedRetry, MessageToPark, ParkReason, ParkResult, ParkedFailure,
+    Signal, TakenMessage, own_lane,
 };
 
 const PARKING: &str = "parking a message";
@@ -34,7 +34,7 @@ pub(crate) struct Parking {
     context: Arc<Context>,
     pub(crate) commits: Arc<RecentCommits>,
     /// Each member has its key.
-    together: CombinedStep<(Handler, String, Message), ParkResult>,
+    together: CombinedStep<(Handler, String, Message, ParkReason), ParkResult>,
 }
 
 /// The result of storing the failure of a parked message.
@@ -97,14 +97,15 @@ impl Parking {
         handler: Handler,
         key: &str,
         message: &Message,
+        reason: ParkReason,
     ) -> bool {
         let (service, connections) = (&self.context.service, &self.context.connections);
-        let park = |all: Vec<(Handler, String, Message)>| async move {
+        let park = |all: Vec<(Handler, String, Message, ParkReason)>| async move {
             fault_point(Point::BeforePark, Error::database(PARKING)).await?;
-            let all = Vec::from_iter(
-                all.iter()
-                    .map(|(handler, key, message)| untried(*handler, key, message)),
-            );
+            let all =
+                Vec::from_iter(all.iter().map(|(handler, key, message, reason)| {
+                    untried(*handler, key, message, *reason)
+                }));
             let Some(_permit) = connections.acquire(&self.context.stop).await else {
                 return Ok(Vec::new());
             };
@@ -126,9 +127,10 @@ impl Parking {
                 .await?;
             Ok((0..).zip(parked).collect())
         };
-        let member = (handler, key.to_owned(), message.clone());
+        let member = (handler, key.to_owned(), message.clone(), reason);
         let parked = self.together.run(member, Duration::ZERO, park).await;
-        parked.is_some_and(|parked| self.count_parked(untried(handler, key, message), parked))
+        parked
+            .is_some_and(|parked| self.count_parked(untried(handler, key, message, reason), parked))
     }
 
     /// Counts a message and wakes the retries, if it was parked. Returns whether it was.
@@ -157,7 +159,8 @@ impl Parking {
         for handler in self.context.handlers.accepting(&message.metadata) {
             let key = handler.key(message).ok();
             let consumer = handler.registration.consumer;
-            let to_park = MessageToPark::untried(consumer, key.as_deref(), message);
+            let to_park =
+                MessageToPark::untried(consumer, key.as_deref(), message, ParkReason::NoHandler);
             self.park_in(&mut transaction, to_park).await?;
         }
         for consumer in self.context.consumers_elsewhere(&message.metadata) {
@@ -227,7 +230,10 @@ impl Parking {
         taken: Option<&TakenMessage>,
     ) -> ParkedFailure {
         let options = &self.context.options;
-        let mut parked = dead(failure.reason.clone());
+        let mut parked = ParkedFailure {
+            replay_id: failure.replay_id.clone(),
+            ..ParkedFailure::dead(failure.cause, failure.reason.clone())
+        };
         match verdict(options.policy(consumer), options.backoff, failure, taken) {
             Verdict::RetryAfter(delay) => parked.retry_after = Some(delay),
             Verdict::WaitForRelease => {
@@ -253,7 +259,7 @@ impl Parking {
         FailedRetry {
             id: taken.id,
             attempts: taken.attempts,
-            own_lane: next_lane(policy, metadata, &lane.lane, failure, &parked),
+            own_lane: next_lane(policy, metadata, &lane.lane, &parked),
             failure: parked,
         }
     }
@@ -369,10 +375,15 @@ fn call_of(handler: Handler) -> Option<&'static str> {
     handler.registration.after.map(|call| call.name)
 }
 
-fn untried<'a>(handler: Handler, key: &'a str, message: &'a Message) -> MessageToPark<'a> {
+fn untried<'a>(
+    handler: Handler,
+    key: &'a str,
+    message: &'a Message,
+    reason: ParkReason,
+) -> MessageToPark<'a> {
     MessageToPark {
         call: call_of(handler),
-        ..MessageToPark::untried(handler.registration.consumer, Some(key), message)
+        ..MessageToPark::untried(handler.registration.consumer, Some(key), message, reason)
     }
 }
 

@@ -21,13 +21,13 @@ use crate::health::Problems;
 use crate::inbox::admission::{DEFERRAL, Ticket, Work};
 use crate::inbox::attempt::Attempts;
 use crate::inbox::external_calls::{Delivered, Direct, ExternalCalls};
-use crate::inbox::failure::{Failure, FailureCause};
+use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::Permit;
 use crate::inbox::parking::{AfterFailure, EarlierAttempts};
 use crate::inbox::sharing::{Checked, Sharing};
-use crate::store::{Error, MessageToPark, ParkResult, own_lane};
+use crate::store::{Error, MessageToPark, ParkReason, ParkResult};
 use crate::task::Runner;
 
 pub(super) struct Dispatch<'a> {
@@ -261,7 +261,8 @@ impl<'a> Dispatch<'a> {
             match crashes.begin_delivered(consumer, id).await {
                 Ok(Some(guard)) => ticket.guard = Some(guard),
                 Ok(None) if self.received.is_near_delivery_limit => {
-                    let without_key = MessageToPark::untried(consumer, None, message);
+                    let without_key =
+                        MessageToPark::untried(consumer, None, message, ParkReason::DeliveryLimit);
                     return self.park(without_key, None, *earlier).await;
                 }
                 Ok(None) => return Outcome::RepeatAfter(DEFERRAL),
@@ -279,18 +280,28 @@ impl<'a> Dispatch<'a> {
                 .park(to_park, Some(&failure), EarlierAttempts::default())
                 .await;
         }
-        if !ticket.may_run() {
+        if let Some(reason) = ticket.park_reason {
+            let reason = match handler.registration.after.and_then(|call| call.spacing) {
+                Some(_) if reason == ParkReason::NeedsCall => ParkReason::RateLimit,
+                _ => reason,
+            };
             let key = handler.key(message).ok();
             let is_usual = ticket.guard.is_none() && earlier.is_empty() && !pending.parks_alone;
             if let Some(key) = key.as_ref().filter(|_| is_usual) {
                 ticket.free_slot();
                 pending.parks_alone = true;
-                return match Box::pin(attempts.parking.park_together(handler, key, message)).await {
+                return match Box::pin(
+                    attempts
+                        .parking
+                        .park_together(handler, key, message, reason),
+                )
+                .await
+                {
                     true => Outcome::Finished,
                     false => Outcome::RepeatAfter(Duration::ZERO),
                 };
             }
-            let to_park = MessageToPark::untried(consumer, key.as_deref(), message);
+            let to_park = MessageToPark::untried(consumer, key.as_deref(), message, reason);
             return self.park(to_park, None, *earlier).await;
         }
         let mut item = self.received.item(handler, None, earlier.is_in_doubt);
@@ -329,12 +340,7 @@ impl<'a> Dispatch<'a> {
         }
         let key = handler.key(message).ok();
         let parked = parking.apply_retry_policy(consumer, &failure, None).await;
-        let is_ended = failure.cause == FailureCause::Ended;
-        let lane = is_ended.then(|| own_lane(message.metadata.message_id));
-        let to_park = MessageToPark {
-            lane: lane.as_deref(),
-            ..MessageToPark::failed(consumer, key.as_deref(), message, &parked)
-        };
+        let to_park = MessageToPark::failed(consumer, key.as_deref(), message, &parked);
         match self.park(to_park, Some(&failure), *earlier).await {
             Outcome::NotParked(reason) => {
                 Outcome::NotParked(format!("{}; {reason}", failure.reason))

@@ -11,10 +11,9 @@ use crate::inbox::context::Context;
 use crate::inbox::failure::describe_unhandled;
 use crate::inbox::handlers::Handler;
 use crate::inbox::options::OnUnhandled;
-use crate::inbox::parking::dead;
 use crate::lock::lock;
-use crate::store::ParkedFailure;
 use crate::store::stored_texts::UNDECODABLE;
+use crate::store::{FailureCode, ParkedFailure};
 
 /// For whom a message must be handled or parked before it is acknowledged.
 pub(super) enum Recipient {
@@ -86,7 +85,10 @@ impl Recipients {
                 // The reason can contain the payload, and characters that databases reject.
                 let cause = format!("{UNDECODABLE}: {reason}");
                 let cause = error_text::cause(&cause, Some(&message.payload));
-                Some(Recipient::Missing(dead(cause)))
+                Some(Recipient::Missing(ParkedFailure::dead(
+                    FailureCode::InvalidMessage,
+                    cause,
+                )))
             }
             Route::RepublishedWithoutHandler(consumer) => {
                 let (consumer, id) = (error_text::cause(consumer, None), metadata.message_id);
@@ -100,7 +102,10 @@ impl Recipients {
             }
             Route::Unhandled(OnUnhandled::Park) => {
                 counters.unhandled();
-                Some(Recipient::Missing(dead(describe_unhandled(metadata))))
+                Some(Recipient::Missing(ParkedFailure::dead(
+                    FailureCode::NoHandler,
+                    describe_unhandled(metadata),
+                )))
             }
             Route::Unhandled(OnUnhandled::Ignore) => {
                 counters.unhandled();

@@ -104,10 +104,7 @@ async fn take_number(
     let reason = obstacle.describe(number);
     match obstacle {
         Obstacle::Late { .. } if rule.skips_late => Ok(Number::Refused(Effect::Late)),
-        Obstacle::Late { .. } => Err(Failure {
-            cause: FailureCause::Ended,
-            ..Failure::refused(reason)
-        }),
+        Obstacle::Late { .. } => Err(Failure::refused_as(FailureCause::Ended, reason)),
         // The later events of the aggregate wait. Otherwise, they would take effect before this one is requeued.
         Obstacle::Restarted { .. } | Obstacle::OtherCounter => Err(Failure::refused(reason)),
         Obstacle::Early { .. } if parked_in == Some(&key.lane(number)) => Err(Failure {
@@ -143,10 +140,9 @@ async fn park_early(
     let policy = options.policy(key.consumer);
     let delay = policy.retry_after(false, 1, Duration::ZERO, options.backoff);
     let failure = ParkedFailure {
-        cause,
         // Only a retry makes it a dead letter, and counts that.
         retry_after: Some(delay.unwrap_or_default()),
-        failed_release: None,
+        ..ParkedFailure::dead(FailureCause::Early, cause)
     };
     let lane = key.lane(number);
     let to_park = MessageToPark {

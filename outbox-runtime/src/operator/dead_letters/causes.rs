@@ -9,7 +9,7 @@ use super::final_causes::FinalCause;
 use super::messages::MAX_COUNT;
 use super::next_step::NextStep;
 use crate::service::Service;
-use crate::store::{CauseId, Error, OpenCall, ParkedId, RELAY, Session, SqlResult};
+use crate::store::{CauseId, Error, FailureCode, OpenCall, ParkedId, RELAY, Session, SqlResult};
 
 /// The result of [`Operations::message_causes`](crate::operations::Operations::message_causes).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -50,6 +50,8 @@ pub struct Cause {
     /// Its last error.
     pub example: String,
     #[serde(skip)]
+    code: Option<FailureCode>,
+    #[serde(skip)]
     call: Option<OpenCall>,
     #[serde(skip)]
     has_failure_event: bool,
@@ -60,12 +62,7 @@ impl Cause {
     pub fn next_step(&self) -> NextStep {
         match self.dead {
             0 => NextStep::Retrying,
-            _ => NextStep::of_dead(
-                self.consumer.as_deref(),
-                &self.example,
-                self.call,
-                self.has_failure_event,
-            ),
+            _ => NextStep::of_dead(self.code, self.call, self.has_failure_event),
         }
     }
 }
@@ -84,7 +81,8 @@ impl Service {
         let mut after = (i64::MIN, String::new(), String::new());
         let has_more = loop {
             let next = store.next_cause(connection, &after, MAX_COUNT).await?;
-            let Some((id, consumer, waits_for, count, example_id, (example, call))) = next else {
+            let Some((id, consumer, waits_for, count, example_id, (example, code, call))) = next
+            else {
                 break false;
             };
             after = (id, consumer.clone(), waits_for.clone());
@@ -105,6 +103,7 @@ impl Service {
                 tenants: BTreeSet::new(),
                 example_id: ParkedId::new(example_id),
                 example: example.unwrap_or_default(),
+                code: code.as_deref().and_then(FailureCode::parse),
                 call,
                 has_failure_event: false,
             });

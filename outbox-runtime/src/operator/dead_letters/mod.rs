@@ -49,8 +49,8 @@ mod search;
 
 pub use super::note::{Note, NoteError};
 pub use crate::store::{
-    CauseId, FailedAttempt, OperatorAction, OperatorNote, ParkedContent, ParkedDetails, ParkedId,
-    ParkedMessage, ParkedState,
+    CauseId, FailedAttempt, OperatorAction, OperatorNote, ParkReason, ParkedContent, ParkedDetails,
+    ParkedId, ParkedMessage, ParkedState,
 };
 pub use audit::{AuditEntry, SettledCall};
 pub use causes::{Cause, Causes};

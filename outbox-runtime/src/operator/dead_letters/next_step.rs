@@ -1,6 +1,6 @@
 use time::OffsetDateTime;
 
-use crate::store::{OpenCall, ParkedId, ParkedMessage, ParkedState, stored_texts};
+use crate::store::{FailureCode, OpenCall, ParkedId, ParkedMessage, ParkedState};
 
 /// What an operator should do about a parked message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -33,20 +33,19 @@ pub enum NextStep {
 }
 
 impl NextStep {
-    pub(super) fn of_dead(
-        consumer: Option<&str>,
-        cause: &str,
+    pub(super) const fn of_dead(
+        code: Option<FailureCode>,
         call: Option<OpenCall>,
         has_event: bool,
     ) -> Self {
-        match call {
-            Some(OpenCall::Unknown(id)) => Self::SettleCall(id),
+        match (call, code) {
+            (Some(OpenCall::Unknown(id)), _) => Self::SettleCall(id),
             _ if has_event => Self::DiscardAfterFailureEvent,
-            Some(OpenCall::Settled(id)) if stored_texts::is_undecodable_answer(cause) => {
+            (Some(OpenCall::Settled(id)), Some(FailureCode::UndecodableAnswer)) => {
                 Self::ReplaceAnswer(id)
             }
-            _ if stored_texts::is_invalid_message(consumer, cause) => Self::ResendAndDiscard,
-            _ if stored_texts::is_invalid_row(consumer, cause) => Self::FixRowOrDiscard,
+            (_, Some(FailureCode::InvalidMessage)) => Self::ResendAndDiscard,
+            (_, Some(FailureCode::InvalidRow)) => Self::FixRowOrDiscard,
             _ => Self::Requeue,
         }
     }
@@ -55,7 +54,6 @@ impl NextStep {
 impl ParkedMessage {
     /// What an operator should do about it.
     pub fn next_step(&self) -> NextStep {
-        let cause = self.last_cause.as_deref().unwrap_or_default();
         if let Some(turn) = self.next_attempt_at.filter(|_| self.waits_for_rate) {
             return NextStep::WaitsForRate(turn);
         }
@@ -63,12 +61,9 @@ impl ParkedMessage {
             (ParkedState::Discarded, _) => NextStep::Nothing,
             (_, Some(first)) => NextStep::WaitsBehind(first),
             _ if self.waits_for_program => NextStep::DeployHandler,
-            (ParkedState::Dead, _) => NextStep::of_dead(
-                self.consumer.as_deref(),
-                cause,
-                self.call,
-                self.failure_event.is_some(),
-            ),
+            (ParkedState::Dead, _) => {
+                NextStep::of_dead(self.code, self.call, self.failure_event.is_some())
+            }
             (ParkedState::Retrying, _) => NextStep::Retrying,
             (ParkedState::Waiting, _) => NextStep::Nothing,
         }

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use time::OffsetDateTime;
 
-use crate::coordination::incidents::{IncidentKind, log_check, replay};
+use crate::coordination::incidents::{IncidentKind, log_check};
 use crate::operator::inspect::text::option;
 use crate::service::Service;
 use crate::store::stored_texts::REPLAY_DETAIL;
@@ -93,10 +93,7 @@ impl Service {
         connection: &mut dyn Session,
         lanes: i64,
     ) -> Result<Option<HeldReplays>, sqlx::Error> {
-        let held = self
-            .store
-            .held_replays(connection, replay::cause_id(), lanes)
-            .await?;
+        let held = self.store.held_replays(connection, lanes).await?;
         let since = held.iter().filter_map(|row| row.2).min();
         Ok((!held.is_empty()).then(|| HeldReplays {
             incident: Incident {
@@ -105,7 +102,11 @@ impl Service {
                 detail: REPLAY_DETAIL.to_owned(),
             },
             messages: held.iter().map(|row| row.1.unsigned_abs()).sum(),
-            ids: held.into_iter().map(|row| row.0).collect(),
+            ids: held
+                .into_iter()
+                .map(|row| row.0)
+                .filter(|id| !id.is_empty())
+                .collect(),
         }))
     }
 }

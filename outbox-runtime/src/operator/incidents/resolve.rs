@@ -42,9 +42,12 @@ impl Service {
         let failed = |source| Error::database(RESOLVING)(source);
         let mut transaction = self.begin_with_lock_timeout().await?;
         let (connection, store) = (transaction.connection(), &*self.store);
-        if !matches!(kind, IncidentKind::Replay | IncidentKind::ChangedBroker) {
-            store.lock_log(connection).await.map_err(failed)?;
+        match kind {
+            IncidentKind::Replay => store.add_failure_codes(connection).await,
+            IncidentKind::ChangedBroker => Ok(()),
+            _ => store.lock_log(connection).await.map(drop),
         }
+        .map_err(failed)?;
         let plan = self.plan_resolution(connection, kind, resolution).await?;
         let is_accepted = resolution == Resolution::Accept;
         match (kind, is_accepted) {

@@ -9,7 +9,7 @@ use crate::error::error_text;
 use crate::relay::context::Context;
 use crate::relay::publishing::item::{Item, Key};
 use crate::relay::publishing::lanes::Lanes;
-use crate::store::{FailedRetry, ParkedFailure};
+use crate::store::{FailedRetry, FailureCode, ParkedFailure};
 use crate::telemetry::metrics::PUBLISH_RETRIES;
 
 impl Parking {
@@ -132,10 +132,13 @@ impl Parking {
         // A republished event is for a single consumer. The others must not wait for it.
         let others_continue =
             retry_after.is_none() && (item.is_republished() || !policy.waits_behind_dead());
+        let code = match &item.content {
+            Err(row) if row.too_large.is_none() => FailureCode::InvalidRow,
+            _ => FailureCode::Publish,
+        };
         let failure = ParkedFailure {
-            cause,
             retry_after,
-            failed_release: None,
+            ..ParkedFailure::dead(code, cause)
         };
         (failure, others_continue)
     }

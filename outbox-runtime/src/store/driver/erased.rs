@@ -179,9 +179,8 @@ impl<DB: Backend<Connection: Sync>> Driver for TypedDriver<DB> {
             .check_migrations(&self.pool)
             .await?
             .was_format_1();
-        if was_format_1 {
-            self.store.complete_upgrade(&self.pool).await?;
-        }
+        let store = &self.store;
+        store.complete_upgrade(&self.pool, was_format_1).await?;
         Ok(was_format_1)
     }
 

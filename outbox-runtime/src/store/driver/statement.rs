@@ -65,7 +65,7 @@ statements! {
     audit_calls audit_runs audit_subjects count_rows note_add now park_events parked_attempts parked_candidates
     parked_cause_times parked_content parked_errors parked_gone_lanes parked_lanes parked_list parked_next_cause
     parked_notes parked_published parked_remove_lanes parked_summary parked_wait recent_names
-    failure_add failure_final failure_read failure_recent failure_remove parked_finish
+    failure_add failure_final failure_read failure_recent failure_remove parked_finish codes_add codes_missing
     #[cfg(feature = "metrics")] parked_oldest_dead
     // upkeep/sql/
     broker_forget broker_read broker_relays broker_store format_1_causes format_1_leases format_1_migrations format_1_set_causes

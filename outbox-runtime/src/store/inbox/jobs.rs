@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use crate::store::driver::millis::from_millis;
 use crate::store::driver::row::{FromRow, RowReader};
-use crate::store::{AwaitedMessage, Session, SqlResult, Store, Value, unless_denied};
+use crate::store::{AwaitedMessage, ParkReason, Session, SqlResult, Store, Value, unless_denied};
 
 /// A row of `job_states.sql`.
 pub(crate) struct JobRow {
@@ -20,6 +20,7 @@ pub(crate) struct JobRow {
     pub(crate) call_id: Option<i64>,
     /// Its id as a parked message, if it is the first of its lane.
     pub(crate) parked_id: Option<i64>,
+    pub(crate) park_reason: Option<ParkReason>,
 }
 
 /// A job whose key is its message id.
@@ -188,6 +189,7 @@ impl FromRow for JobRow {
             is_finished: row.read()?,
             call_id: row.read()?,
             parked_id: row.read()?,
+            park_reason: row.read_lossy()?.as_deref().and_then(ParkReason::parse),
         })
     }
 }

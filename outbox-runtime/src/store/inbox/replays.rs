@@ -39,14 +39,17 @@ impl Store {
         query.one(connection).await
     }
 
-    /// Returns the replays of up to `lanes` dead letters with this cause.
+    /// Returns the replays of up to `lanes` dead letters.
     pub(crate) async fn held_replays(
         &self,
         connection: &mut dyn Session,
-        cause: CauseId,
         lanes: i64,
     ) -> SqlResult<Vec<HeldReplay>> {
-        let query = self.sql.replay_held.bind(cause.number()).bind(lanes);
+        let query = self
+            .sql
+            .replay_held
+            .bind(CauseId::REPLAY.number())
+            .bind(lanes);
         query.all(connection).await
     }
 
@@ -54,10 +57,13 @@ impl Store {
     pub(crate) async fn release_replay(
         &self,
         connection: &mut dyn Session,
-        cause: CauseId,
         replay: &str,
     ) -> SqlResult<u64> {
-        let query = self.sql.replay_release.bind(cause.number()).bind(replay);
+        let query = self
+            .sql
+            .replay_release
+            .bind(CauseId::REPLAY.number())
+            .bind(replay);
         query.count_changes(connection).await
     }
 }

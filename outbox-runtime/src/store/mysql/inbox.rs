@@ -7,8 +7,8 @@ use super::placeholders::Bound;
 use crate::store::driver::query::Statement;
 use crate::store::inbox::reservations::RESERVING;
 use crate::store::{
-    Error, InboxStore, MessageToPark, ParkingStore, Reservation, ReserveResult, SqlResult,
-    TakenMessage, TypedStore, Value,
+    Error, InboxStore, MessageToPark, ParkReason, ParkingStore, Reservation, ReserveResult,
+    SqlResult, TakenMessage, TypedStore, Value,
 };
 
 impl InboxStore for MySql {
@@ -83,7 +83,7 @@ impl InboxStore for MySql {
         if let Some((lane, taken)) = taken.filter(|_| is_undone) {
             let to_park = MessageToPark {
                 lane: Some(lane),
-                ..MessageToPark::untried(consumer, Some(key), &taken.message)
+                ..MessageToPark::untried(consumer, Some(key), &taken.message, ParkReason::Failed)
             };
             Self::park_message(connection, store, to_park).await?;
             let restore = store.own.parked_restore.bind(consumer).bind(lane);

@@ -1,3 +1,5 @@
+use std::time::Duration;
+
 use sqlx::mysql::{MySql, MySqlConnection};
 use sqlx::{Executor, Pool};
 
@@ -45,7 +47,11 @@ impl MigrationStore for MySql {
     const BEFORE_BACKLOGS: Option<&'static str> = Some(include_str!("sql/backlogs_prepare.sql"));
 
     /// The lock and the limit end with the connection.
-    async fn begin_migration(connection: &mut MySqlConnection, names: &Names) -> SqlResult<bool> {
+    async fn begin_migration(
+        connection: &mut MySqlConnection,
+        names: &Names,
+        _: Duration,
+    ) -> SqlResult<bool> {
         let lock = sqlx::query(include_str!("sql/migration_lock.sql"))
             .bind(names.schema())
             .bind(names.schema());

@@ -77,12 +77,8 @@ impl ParkingStore for MySql {
         let message = columns.bind_message(&to_park, sql.park_message.query());
         let id: i64 = message.one(connection).await?;
         if let Some(failure) = to_park.failure {
-            sql.parked_attempt
-                .bind(id)
-                .bind(1_i64)
-                .bind(&failure.cause)
-                .run(connection)
-                .await?;
+            let attempt = sql.parked_attempt.bind(id).bind(1_i64);
+            failure.bind_attempt(attempt).run(connection).await?;
         }
         // If another transaction has added the lane, the refused insert locks it.
         let lane = columns
@@ -164,8 +160,8 @@ impl ParkingStore for MySql {
                 .bind(one.attempts)
                 .bind(failure.delay())
                 .bind(&failure.failed_release);
-            if query
-                .bind(&failure.cause)
+            if failure
+                .bind_attempt(query)
                 .bind(failure.cause_id())
                 .bind(ATTEMPTS_KEPT)
                 .has_rows(connection)

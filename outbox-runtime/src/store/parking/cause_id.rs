@@ -20,6 +20,9 @@ use crate::error::error_text::pattern;
 pub struct CauseId(pub(crate) i64);
 
 impl CauseId {
+    /// That of the messages of each replay. An index finds them by it.
+    pub(crate) const REPLAY: Self = Self(0x7f09_0d14_bf53);
+
     /// The fingerprint of the text of an error.
     pub fn of(cause: &str) -> Self {
         let hash = fnv1a(pattern(cause).bytes());

@@ -116,6 +116,16 @@ impl ParkedColumns<'_> {
             .bind(&metadata.tracestate)
             .bind(&self.headers)
             .bind(&to_park.message.payload)
+            .bind(to_park.reason.as_str())
+    }
+}
+
+impl ParkedFailure {
+    /// Binds the cause, the code and the replay.
+    #[cfg(any(feature = "sqlx-sqlite", feature = "sqlx-mysql"))]
+    pub(in crate::store) fn bind_attempt<'q>(&'q self, query: Query<'q>) -> Query<'q> {
+        let query = query.bind(&self.cause).bind(self.code.as_str());
+        query.bind(&self.replay_id)
     }
 }
 

@@ -11,8 +11,8 @@ use crate::domain::MessageId;
 use crate::store::driver::query::{Query, Statement};
 use crate::store::driver::row::{Column, FromRow, Row, RowReader};
 use crate::store::{
-    CauseId, Criteria, Dialect, NoteRow, ParkedLookup, RELAY, Session, SqlResult, Store,
-    TypedStore, Value,
+    CauseId, Criteria, Dialect, FailureCode, NoteRow, ParkReason, ParkedLookup, RELAY, Session,
+    SqlResult, Store, TypedStore, Value,
 };
 
 /// Selects parked messages to read.
@@ -315,6 +315,8 @@ impl FromRow for ParkedMessage {
             waits_for_program: row.read()?,
             cause_id: row.read::<Option<_>>()?.map(CauseId),
             call: row.read()?,
+            reason: row.read_lossy()?.as_deref().and_then(ParkReason::parse),
+            code: row.read_lossy()?.as_deref().and_then(FailureCode::parse),
         })
     }
 }
@@ -360,8 +362,8 @@ impl FromRow for ParkedContent {
 /// The columns of `parked_next_cause.sql`.
 type CauseColumns = (i64, String, String, i64, i64, Example);
 
-/// The error and the call of a cause's example.
-type Example = (Option<String>, Option<OpenCall>);
+/// The error, its code and the call of a cause's example.
+type Example = (Option<String>, Option<String>, Option<OpenCall>);
 
 /// The columns of `audit_runs.sql`.
 type RunColumns = (Uuid, OffsetDateTime, String, String, String, Option<String>);

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use crate::domain::MessageId;
-use crate::store::{CauseId, FailureRow, stored_texts};
+use crate::store::{CauseId, FailureCode, FailureRow, ParkReason};
 
 /// The id of a parked message.
 ///
@@ -104,6 +104,8 @@ pub struct ParkedMessage {
     pub consumer: Option<String>,
     /// The state.
     pub state: ParkedState,
+    /// Why it was parked. `None` if version 0.1.28 or an earlier one has parked it.
+    pub reason: Option<ParkReason>,
     /// The number of failed attempts since it was parked or last requeued.
     pub attempts: u32,
     /// When it was parked, by the database's clock.
@@ -164,6 +166,9 @@ pub struct ParkedMessage {
     /// Its external call, if that may need an operator.
     #[serde(skip)]
     pub(crate) call: Option<OpenCall>,
+    /// The kind of its last failure.
+    #[serde(skip)]
+    pub(crate) code: Option<FailureCode>,
 }
 
 /// The id of an external call without an answer of its provider.
@@ -185,8 +190,7 @@ impl OpenCall {
 impl ParkedMessage {
     /// Whether it was no valid event when it arrived. It can only be discarded.
     pub fn is_invalid(&self) -> bool {
-        let cause = self.last_cause.as_deref().unwrap_or_default();
-        stored_texts::is_invalid_message(self.consumer.as_deref(), cause)
+        self.code == Some(FailureCode::InvalidMessage)
     }
 }
 

@@ -13,6 +13,7 @@ pub(super) mod failures;
 pub(super) mod lookup;
 pub(super) mod message;
 pub(super) mod note;
+pub(super) mod reason;
 pub(super) mod requests;
 pub(super) mod summary;
 
@@ -22,12 +23,12 @@ use uuid::Uuid;
 
 use self::requests::{
     DueEvent, DueLane, DueRequest, EventToPark, FailedRetry, LaneRequest, MessageToPark,
-    ParkResult, TakeResult,
+    ParkResult, ParkedFailure, TakeResult,
 };
 use self::summary::MAX_COUNTED;
 use super::{
-    Anchor, Dialect, NewStep, ParkedSummary, Session, ShardLease, ShardSet, SqlResult, Store,
-    TypedStore, Value,
+    Anchor, Dialect, NewStep, ParkReason, ParkedSummary, Session, ShardLease, ShardSet, SqlResult,
+    Store, TypedStore, Value,
 };
 use crate::domain::Shard;
 
@@ -140,6 +141,9 @@ impl Store {
     ) -> SqlResult<()> {
         let all = || events.iter();
         let failures = || all().map(|event| event.failure.as_ref());
+        let reason = |failure: Option<&ParkedFailure>| {
+            failure.map_or(ParkReason::Behind, |one| one.code.park_reason())
+        };
         let events = Value::Rows(vec![
             ("id", Value::integers(all().map(|event| event.id))),
             (
@@ -159,6 +163,14 @@ impl Store {
                 "cause_id",
                 Value::integers(failures().map(|one| Some(one?.cause_id()))),
             ),
+            (
+                "code",
+                Value::texts(failures().map(|one| Some(one?.code.as_str()))),
+            ),
+            (
+                "reason",
+                Value::texts(failures().map(|one| reason(one).as_str())),
+            ),
         ]);
         let query = self.sql.park_events.bind(events);
         query.run(connection).await
@@ -172,6 +184,27 @@ impl Store {
     ) -> SqlResult<()> {
         let query = self.sql.parked_published.bind(ids);
         query.run(connection).await
+    }
+
+    /// Adds the codes that the previous release has not stored, during a deployment or after a rollback. If none is
+    /// missing, it only reads.
+    pub(crate) async fn add_failure_codes(&self, connection: &mut dyn Session) -> SqlResult<()> {
+        let mut after = 0_i64;
+        loop {
+            let missing = self.sql.codes_missing.bind(after);
+            let missing: Vec<(i64, String, Option<String>)> = missing.all(connection).await?;
+            let Some(last) = missing.last() else {
+                return Ok(());
+            };
+            after = last.0;
+            let all = || missing.iter();
+            let codes = Value::Rows(vec![
+                ("id", Value::integers(all().map(|one| one.0))),
+                ("code", Value::texts(all().map(|one| &*one.1))),
+                ("replay_id", Value::texts(all().map(|one| one.2.as_deref()))),
+            ]);
+            self.sql.codes_add.bind(codes).run(connection).await?;
+        }
     }
 
     /// Counts the parked messages of each consumer. A message counts as failing after `failing` failed attempts.

@@ -8,11 +8,15 @@ use uuid::Uuid;
 use crate::domain::{Message, Shard};
 use crate::store::driver::millis::{MAX_DELAY, from_millis};
 use crate::store::driver::row::{FromRow, RowReader};
-use crate::store::{CauseId, LogContent, ShardSet, SqlResult};
+use crate::store::{CauseId, FailureCode, LogContent, ParkReason, ShardSet, SqlResult};
 
 /// A failed attempt.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ParkedFailure {
+    /// The kind of the failure.
+    pub code: FailureCode,
+    /// The replay that holds the message.
+    pub replay_id: Option<String>,
     /// The error, in one line of limited length.
     pub cause: String,
     /// The delay of the next retry; `None` if the message is dead.
@@ -23,13 +27,27 @@ pub struct ParkedFailure {
 }
 
 impl ParkedFailure {
+    /// A failure after which the message is a dead letter.
+    pub const fn dead(code: FailureCode, cause: String) -> Self {
+        Self {
+            code,
+            replay_id: None,
+            cause,
+            retry_after: None,
+            failed_release: None,
+        }
+    }
+
     /// The time until the next retry; `None` if the message is dead.
     pub(in crate::store) fn delay(&self) -> Option<Duration> {
         Some(self.retry_after?.min(MAX_DELAY))
     }
 
     pub(in crate::store) fn cause_id(&self) -> i64 {
-        CauseId::of(&self.cause).number()
+        match self.code {
+            FailureCode::Replay => CauseId::REPLAY.number(),
+            _ => CauseId::of(&self.cause).number(),
+        }
     }
 
     /// What the lane waits for after this failure.
@@ -109,6 +127,8 @@ pub struct MessageToPark<'a> {
     pub idempotency_key: Option<&'a str>,
     /// The message.
     pub message: &'a Message,
+    /// Why it is parked.
+    pub reason: ParkReason,
     /// The lane, if it is not that of the message's ordering key.
     pub lane: Option<&'a str>,
     /// The failed attempt; `None` if the message was not tried.
@@ -126,11 +146,13 @@ impl<'a> MessageToPark<'a> {
         consumer: &'a str,
         idempotency_key: Option<&'a str>,
         message: &'a Message,
+        reason: ParkReason,
     ) -> Self {
         Self {
             consumer,
             idempotency_key,
             message,
+            reason,
             lane: None,
             failure: None,
             waits_for_program: false,
@@ -147,7 +169,12 @@ impl<'a> MessageToPark<'a> {
     ) -> Self {
         Self {
             failure: Some(failure),
-            ..Self::untried(consumer, idempotency_key, message)
+            ..Self::untried(
+                consumer,
+                idempotency_key,
+                message,
+                failure.code.park_reason(),
+            )
         }
     }
 
@@ -155,7 +182,7 @@ impl<'a> MessageToPark<'a> {
     pub fn for_other_program(consumer: &'a str, message: &'a Message) -> Self {
         Self {
             waits_for_program: true,
-            ..Self::untried(consumer, None, message)
+            ..Self::untried(consumer, None, message, ParkReason::NoHandler)
         }
     }
 }

@@ -1,3 +1,5 @@
+use std::time::Duration;
+
 use sqlx::{AssertSqlSafe, Database, Executor, PgConnection, Pool, Postgres, Row};
 
 use crate::store::{Error, MigrationStore, Names};
@@ -60,12 +62,15 @@ impl MigrationStore for Postgres {
     async fn begin_migration(
         connection: &mut PgConnection,
         names: &Names,
+        lock_wait: Duration,
     ) -> Result<bool, sqlx::Error> {
         // With a stricter level, statements would not see what another migration has committed since the first one.
         connection
-            .execute(
-                "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = '100ms'",
-            )
+            .execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED")
+            .await?;
+        let limit = sqlx::query("SELECT set_config('lock_timeout', $1, true)");
+        connection
+            .execute(limit.bind(format!("{}ms", lock_wait.as_millis())))
             .await?;
         let is_alone: bool =
             sqlx::query_scalar("SELECT pg_try_advisory_xact_lock(hashtextextended($1, 0))")

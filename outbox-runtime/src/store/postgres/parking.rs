@@ -108,6 +108,9 @@ impl ParkingStore for Postgres {
             one.failure.map(ParkedFailure::cause_id),
             one.call,
             metadata.republish_run(),
+            one.reason.as_str(),
+            one.failure.map(|failure| failure.code.as_str()),
+            one.failure.and_then(|failure| failure.replay_id.as_deref()),
         );
         let result = |row: &PgRow| {
             Ok(match decode(row)? {
@@ -220,7 +223,9 @@ impl ParkingStore for Postgres {
                 failures().map(|one| one.failed_release.as_deref()),
             ))
             .bind(Value::integers(failures().map(ParkedFailure::cause_id)))
-            .bind(ATTEMPTS_KEPT);
+            .bind(ATTEMPTS_KEPT)
+            .bind(Value::texts(failures().map(|one| one.code.as_str())))
+            .bind(Value::texts(failures().map(|one| one.replay_id.as_deref())));
         Ok(query.rows::<Postgres>(connection).await?.len())
     }
 

@@ -1,3 +1,5 @@
+use std::time::Duration;
+
 use sqlx::{Database, Pool, Sqlite, SqliteConnection};
 
 use crate::store::{Error, MigrationStore, Names};
@@ -46,7 +48,11 @@ impl MigrationStore for Sqlite {
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade_format_1.sql");
 
     /// The transaction already has the write lock.
-    async fn begin_migration(_: &mut SqliteConnection, _: &Names) -> Result<bool, sqlx::Error> {
+    async fn begin_migration(
+        _: &mut SqliteConnection,
+        _: &Names,
+        _: Duration,
+    ) -> Result<bool, sqlx::Error> {
         Ok(true)
     }
 

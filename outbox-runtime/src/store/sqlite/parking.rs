@@ -206,7 +206,7 @@ async fn record_failure(
     let cause = sql.parked_cause.bind(id).bind(failure.cause_id());
     cause.run(connection).await?;
     let query = sql.parked_attempt.bind(id).bind(attempt);
-    query.bind(&failure.cause).run(connection).await
+    failure.bind_attempt(query).run(connection).await
 }
 
 fn read_due(row: &SqliteRow) -> SqlResult<DueEvent> {

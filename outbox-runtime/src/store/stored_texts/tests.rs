@@ -7,6 +7,7 @@ use crate::domain::{REPLAY_HEADER, REPUBLISH_RUN, REPUBLISHED_FOR};
 use crate::store::marks::{ConsumerMark, IncidentMark, stream_key, stream_name};
 use crate::store::{HandlerKey, RELAY, REPEATED_KEY, own_lane};
 
+const UNDECODABLE_IN_FORMAT_1: &str = "it is no message that can be read";
 const REPLAY_ID: &str = "0193b5c2aaaa7bbbccccddddeeeeffff";
 const PAUSE: ConsumerMark<'_> = ConsumerMark::Pause {
     operator: "ada",
@@ -73,6 +74,11 @@ fn the_patterns_in_sql_match_the_stored_texts() {
             vec![
                 early_cause(7, "because"),
                 format!("{REUSED_KEY}was handled"),
+                replay_cause(REPLAY_ID, ""),
+                INVALID_ROW.to_owned(),
+                UNDECODABLE.to_owned(),
+                UNDECODABLE_IN_FORMAT_1.to_owned(),
+                UNDECODABLE_ANSWER.to_owned(),
             ],
         ),
         (&["event_type"], vec![PAUSE.to_string()]),
@@ -100,7 +106,6 @@ fn the_patterns_in_sql_match_the_stored_texts() {
 fn sql_cuts_out_the_id_of_a_replay_and_the_name_of_a_group() {
     let start = replay_cause(REPLAY_ID, "").find(REPLAY_ID).unwrap() + 1;
     let id = BTreeSet::from([format!("{start}, {}", REPLAY_ID.len())]);
-    assert_eq!(in_sql("substr(attempt.cause, ", ')'), id);
     assert_eq!(in_sql("substr(cause, ", ')'), id);
     let start = GROUP.to_string().find("shop").unwrap() + 1;
     assert_eq!(

@@ -10,19 +10,21 @@ use sqlx::{Connection, Pool};
 use tokio::time::{Instant, sleep};
 
 use super::migration::{Migration, MigrationStore, missing_migrations, render_migration};
+use crate::error::error_text;
 use crate::store::driver::render::OBJECTS;
-use crate::store::{Cause, CauseId, Error, SqlResult, TypedStore, Value, classify};
+use crate::store::{Cause, CauseId, Error, SqlResult, TypedStore, Value, classify, unless_denied};
 
 const MIGRATING: &str = "migrating the outbox tables";
 
-/// The number of the migration that adds a column to a table, and that table.
+/// The migration of [`MigrationStore::BEFORE_BACKLOGS`].
 const BACKLOGS: i64 = 23;
-const BACKLOGS_TABLE: &str = "outbox_subscription";
 
 const MAX_WAIT: Duration = Duration::from_mins(10);
 /// The running instances use the tables too, so a shorter wait is not logged.
 const SILENT_WAIT: Duration = Duration::from_secs(1);
 const LOG_INTERVAL: Duration = Duration::from_mins(1);
+const MIN_LOCK_WAIT: Duration = Duration::from_millis(100);
+const MAX_LOCK_WAIT: Duration = Duration::from_secs(1);
 const MIN_PAUSE: Duration = Duration::from_millis(50);
 const MAX_PAUSE: Duration = Duration::from_secs(10);
 
@@ -40,8 +42,30 @@ fn pause(attempt: Duration, waited: Duration) -> Duration {
     (attempt * 10 + waited / 10).clamp(MIN_PAUSE, MAX_PAUSE)
 }
 
+/// How long an attempt waits for each lock. A running handler holds a lock on the inbox, so a busy service has a free moment
+/// only if the wait is longer than its handlers. Therefore it grows.
+fn lock_wait(waited: Duration) -> Duration {
+    (waited / 10).clamp(MIN_LOCK_WAIT, MAX_LOCK_WAIT)
+}
+
+/// A migration that locks several tables can also lose a deadlock with a handler.
 fn is_lock_timeout(error: &sqlx::Error) -> bool {
-    matches!(classify(error).cause, Cause::LockTimeout | Cause::WriteLock)
+    matches!(
+        classify(error).cause,
+        Cause::LockTimeout | Cause::WriteLock | Cause::SerializationFailure
+    )
+}
+
+/// The tables to which a migration adds columns.
+fn altered_tables<DB: MigrationStore>(version: i64) -> impl Iterator<Item = &'static str> {
+    let migration = DB::MIGRATIONS.iter().find(|one| one.0 == version);
+    let statements = migration
+        .map_or("", |one| one.2)
+        .split("ALTER TABLE ")
+        .skip(1);
+    let names = statements.filter_map(|rest| rest.split_whitespace().next());
+    let names = Vec::from_iter(names.map(|name| name.trim_matches(['{', '}'])));
+    OBJECTS.into_iter().filter(move |name| names.contains(name))
 }
 
 impl<DB: MigrationStore> TypedStore<DB> {
@@ -51,7 +75,10 @@ impl<DB: MigrationStore> TypedStore<DB> {
         let mut log_after = SILENT_WAIT;
         while (self.read_applied(pool).await?.missing::<DB>().next()).is_some() {
             let attempt = Instant::now();
-            let Some(obstacle) = self.try_to_migrate(pool).await? else {
+            let Some(obstacle) = self
+                .try_to_migrate(pool, lock_wait(start.elapsed()))
+                .await?
+            else {
                 break;
             };
             let waited = start.elapsed();
@@ -79,7 +106,11 @@ impl<DB: MigrationStore> TypedStore<DB> {
     }
 
     /// Applies the missing migrations, in one transaction if the database can.
-    async fn try_to_migrate(&self, pool: &Pool<DB>) -> Result<Option<Obstacle>, Error> {
+    async fn try_to_migrate(
+        &self,
+        pool: &Pool<DB>,
+        lock_wait: Duration,
+    ) -> Result<Option<Obstacle>, Error> {
         let failed = |source| Error::database(MIGRATING)(source);
         let mut connection = pool.acquire().await.map_err(failed)?;
         if !DB::CAPABILITIES.has_atomic_migrations {
@@ -89,7 +120,7 @@ impl<DB: MigrationStore> TypedStore<DB> {
             Err(error) if is_lock_timeout(&error) => return Ok(Some(Obstacle::OtherProcess)),
             begun => begun.map_err(failed)?,
         };
-        let is_alone = DB::begin_migration(&mut transaction, &self.names).await;
+        let is_alone = DB::begin_migration(&mut transaction, &self.names, lock_wait).await;
         if !is_alone.map_err(failed)? {
             transaction.rollback().await.map_err(failed)?;
             return Ok(Some(Obstacle::OtherProcess));
@@ -134,12 +165,14 @@ impl<DB: MigrationStore> TypedStore<DB> {
             return "the migration of the outbox tables waits for the transaction of another process, such as its migration"
                 .to_owned();
         };
-        let table = match *version {
-            BACKLOGS => format!("`{}{BACKLOGS_TABLE}`", self.names.prefix()),
-            _ => "an outbox table".to_owned(),
+        let tables =
+            altered_tables::<DB>(*version).map(|name| format!("`{}{name}`", self.names.prefix()));
+        let table = match &Vec::from_iter(tables)[..] {
+            [] => "an outbox table".to_owned(),
+            tables => tables.join(" or "),
         };
         let mut text = format!(
-            "migration {version} ({name}) waits for a lock on {table}, which a backup or another long transaction uses"
+            "migration {version} ({name}) waits for a lock on {table}, which a backup, a long handler or another long transaction uses"
         );
         // The wait does not depend on these names, so a failure only leaves them out.
         if let Ok(blockers) = self.blockers(pool).await
@@ -158,11 +191,24 @@ impl<DB: MigrationStore> TypedStore<DB> {
         query.all(&mut *pool.acquire().await?).await
     }
 
-    /// Computes the cause ids that the SQL of an upgrade leaves out.
-    pub(crate) async fn complete_upgrade(&self, pool: &Pool<DB>) -> Result<(), Error> {
+    /// Adds what a migration leaves out, because it would have to read a large table: the cause ids after an upgrade of
+    /// format 1, and the codes of failures.
+    pub(crate) async fn complete_upgrade(
+        &self,
+        pool: &Pool<DB>,
+        was_format_1: bool,
+    ) -> Result<(), Error> {
         let failed = |source| Error::database("grouping the causes of parked messages")(source);
         let mut connection = pool.acquire().await.map_err(failed)?;
-        while self.add_cause_ids(&mut connection).await.map_err(failed)? > 0 {}
+        while was_format_1 && self.add_cause_ids(&mut connection).await.map_err(failed)? > 0 {}
+        // No message is lost without its code, so this must not prevent a start.
+        if let Err(error) = unless_denied(self.add_failure_codes(&mut *connection).await) {
+            let reason = error_text::of_error(&error);
+            tracing::warn!(
+                reason,
+                "adding the codes of parked failures failed; the next start tries again"
+            );
+        }
         Ok(())
     }
 

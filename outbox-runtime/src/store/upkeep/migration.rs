@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::future::Future;
+use std::time::Duration;
 
 use sqlx::Pool;
 
@@ -111,11 +112,13 @@ pub trait MigrationStore: Dialect + TransactionStore {
     /// wait unnecessary, or fails with a lock timeout.
     const BEFORE_BACKLOGS: Option<&'static str> = None;
 
-    /// Prepares the migrations that follow in the transaction: excludes other migrations until its end, limits its waits for
-    /// locks to a moment, and creates the schema. Returns `false` if another process is migrating.
+    /// Prepares the migrations that follow in the transaction: excludes other migrations until its end, limits each wait for a
+    /// lock to `lock_wait` or to the database's shortest limit, and creates the schema. Returns `false` if another process is
+    /// migrating.
     fn begin_migration(
         connection: &mut Self::Connection,
         names: &Names,
+        lock_wait: Duration,
     ) -> impl Future<Output = SqlResult<bool>> + Send;
 
     /// Fails with [`Error::DatabaseTooOld`] or [`Error::UnsupportedDatabase`].

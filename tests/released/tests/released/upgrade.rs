@@ -141,14 +141,14 @@ async fn another_tool_can_run_the_upgrade<DB: TestDatabase>() {
     assert!(
         error
             .to_string()
-            .contains("at migration 7, but this program needs 24"),
+            .contains("at migration 7, but this program needs 25"),
         "{error}"
     );
     let missing = fixture.outbox.missing_migrations().await.unwrap();
     let versions: Vec<_> = missing.iter().map(|one| one.version).collect();
     assert_eq!(
         versions,
-        [8, 9, 11, 12, 13, 14, 15, 16, 17, 18, 19, 21, 22, 23, 24]
+        [8, 9, 11, 12, 13, 14, 15, 16, 17, 18, 19, 21, 22, 23, 24, 25]
     );
     for migration in &missing {
         fixture.run_sql(&migration.sql).await;

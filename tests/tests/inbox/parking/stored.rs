@@ -3,9 +3,10 @@
 use std::time::Duration;
 
 use outbox_runtime::__private::store::{
-    FailedRetry, LaneRequest, MessageToPark, ParkResult, ParkedFailure, TakeResult,
+    FailedRetry, FailureCode, LaneRequest, MessageToPark, ParkResult, ParkedFailure, TakeResult,
 };
 use outbox_runtime::Message;
+use outbox_runtime::dead_letters::ParkReason;
 use outbox_runtime::prelude::*;
 use outbox_tests::{Fixture, TestDatabase, message, on_each_database};
 use sqlx::Connection;
@@ -33,9 +34,8 @@ fn to_park<'a>(message: &'a Message, failure: &'a ParkedFailure) -> MessageToPar
 
 fn failure(retry_after: Duration) -> ParkedFailure {
     ParkedFailure {
-        cause: "cause".to_owned(),
         retry_after: Some(retry_after),
-        failed_release: None,
+        ..ParkedFailure::dead(FailureCode::Handler, "cause".to_owned())
     }
 }
 
@@ -144,7 +144,7 @@ async fn park_lanes<DB: TestDatabase>(fixture: &Fixture<DB>) {
     let mut connection = fixture.pool.acquire().await.unwrap();
     for to_park in [
         MessageToPark::failed("c", None, &event("failed", 1), &failed),
-        MessageToPark::untried("c", None, &event("untried", 1)),
+        MessageToPark::untried("c", None, &event("untried", 1), ParkReason::Paused),
         MessageToPark::for_other_program("c", &event("v2", 2)),
         MessageToPark::for_other_program("c", &event("v3", 3)),
         MessageToPark::failed("c", None, &event("undecodable", 1), &undecodable),
@@ -232,7 +232,7 @@ async fn the_newest_lane_has_the_newest_event_in_any_order_of_parking<DB: TestDa
     for second in [2, 9, 1, 3] {
         let mut event = message(&paid("a", 1), &second.to_string(), 1);
         event.metadata.occurred_at = OffsetDateTime::from_unix_timestamp(second).unwrap();
-        let to_park = MessageToPark::untried("c", None, &event);
+        let to_park = MessageToPark::untried("c", None, &event, ParkReason::Paused);
         DB::park_message(&mut connection, &store, to_park)
             .await
             .unwrap();

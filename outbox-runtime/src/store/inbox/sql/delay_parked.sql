@@ -65,7 +65,7 @@ WHERE NOT CASE
     )
     -- or for the number before it.
     OR coalesce((
-        SELECT cause LIKE 'number % is early, %' FROM outbox_parked_attempt WHERE parked_id = head.id ORDER BY id DESC LIMIT 1
+        SELECT code = 'early' FROM outbox_parked_attempt WHERE parked_id = head.id ORDER BY id DESC LIMIT 1
     ), false)
 END
 
@@ -119,7 +119,7 @@ WHERE NOT CASE
     )
     -- or for the number before it.
     OR coalesce((
-        SELECT cause LIKE 'number % is early, %' FROM outbox_parked_attempt WHERE parked_id = head.id
+        SELECT code = 'early' FROM outbox_parked_attempt WHERE parked_id = head.id
             ORDER BY id DESC LIMIT 1
     ), false)
 END

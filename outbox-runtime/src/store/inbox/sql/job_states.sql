@@ -7,6 +7,7 @@
 -- 5. whether it is handled or discarded
 -- 6. the id of its external call
 -- 7. its id as a parked message, if it is the first of its consumer's lane
+-- 8. why it was parked, while it is
 
 -- on postgres, sqlite
 WITH given AS MATERIALIZED (
@@ -54,7 +55,8 @@ SELECT
     cancelled.has_begun,
     job.has_key IS NOT NULL OR parked.discarded_at IS NOT NULL,
     made.id,
-    CASE WHEN lane.consumer = job.consumer THEN parked.id END
+    CASE WHEN lane.consumer = job.consumer THEN parked.id END,
+    CASE WHEN parked.discarded_at IS NULL THEN parked.reason END
 FROM job
 LEFT JOIN inbox_cancellation AS cancelled ON cancelled.message_id = job.id AND cancelled.consumer = job.consumer
 LEFT JOIN outbox_parked_message AS parked ON parked.id = job.parked_id
@@ -91,7 +93,8 @@ SELECT
     cancelled.has_begun,
     handled.consumer IS NOT NULL OR parked.discarded_at IS NOT NULL,
     made.id,
-    CASE WHEN lane.consumer = given.consumer THEN parked.id END
+    CASE WHEN lane.consumer = given.consumer THEN parked.id END,
+    CASE WHEN parked.discarded_at IS NULL THEN parked.reason END
 FROM rows_of(?1) AS given
 LEFT JOIN inbox_message AS handled FORCE INDEX (PRIMARY) ON handled.consumer = given.consumer
     AND handled.idempotency_key = (

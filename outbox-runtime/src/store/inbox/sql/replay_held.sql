@@ -1,5 +1,6 @@
--- $1 cause id, $2 maximum number of lanes. Returns each replay with dead letters: its id, which is the second word of
--- their cause, the number of replayed messages in their lanes, and since when they wait, in Unix milliseconds.
+-- $1 cause id, $2 maximum number of lanes. Returns each replay with dead letters: its id, the number of replayed
+-- messages in their lanes, and since when they wait, in Unix milliseconds. The id is empty until it is added to the rows of
+-- the previous release.
 
 -- on postgres, sqlite, mysql
 SELECT held.replay, CAST(sum(held.messages) AS bigint), floor(extract(epoch FROM min(held.failing_since)) * 1000)::bigint -- only postgres
@@ -7,7 +8,7 @@ SELECT held.replay, sum(held.messages), min(held.failing_since) -- only sqlite, 
 FROM (
     SELECT
         (
-            SELECT substr(attempt.cause, 8, 32) FROM outbox_parked_attempt AS attempt
+            SELECT coalesce(attempt.replay_id, '') FROM outbox_parked_attempt AS attempt
             WHERE attempt.parked_id = lane.failed_id ORDER BY attempt.id DESC LIMIT 1
         ) AS replay,
         (

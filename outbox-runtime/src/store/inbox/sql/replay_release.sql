@@ -6,7 +6,7 @@ WITH held AS MATERIALIZED (
     SELECT lane.consumer, lane.lane
     FROM outbox_parked_lane AS lane
     WHERE lane.cause_id = $1 AND lane.attempts > 0 AND lane.waits_for = 'operator' AND $2 = (
-        SELECT substr(attempt.cause, 8, 32) FROM outbox_parked_attempt AS attempt
+        SELECT attempt.replay_id FROM outbox_parked_attempt AS attempt
         WHERE attempt.parked_id = lane.failed_id ORDER BY attempt.id DESC LIMIT 1
     )
     FOR NO KEY UPDATE OF lane SKIP LOCKED
@@ -24,14 +24,14 @@ SET waits_for = 'retry',
     attempts = 0,
     failing_since = NULL
 WHERE lane.cause_id = ?1 AND lane.attempts > 0 AND lane.waits_for = 'operator' AND ?2 = (
-    SELECT substr(attempt.cause, 8, 32) FROM outbox_parked_attempt AS attempt
+    SELECT attempt.replay_id FROM outbox_parked_attempt AS attempt
     WHERE attempt.parked_id = lane.failed_id ORDER BY attempt.id DESC LIMIT 1
 )
 
 -- on mysql
 -- Makes its dead letters due.
 SELECT lane.consumer, lane.lane FROM outbox_parked_lane AS lane
-WHERE ?2 = (SELECT substr(cause, 8, 32) FROM outbox_parked_attempt FORCE INDEX (outbox_parked_attempt_of)
+WHERE ?2 = (SELECT replay_id FROM outbox_parked_attempt FORCE INDEX (outbox_parked_attempt_of)
     WHERE parked_id = lane.failed_id ORDER BY id DESC LIMIT 1)
     AND lane.cause_id = ?1 AND lane.attempts > 0 AND lane.waits_for = 'operator'
 ORDER BY 1, 2;

@@ -4,6 +4,9 @@
 --   outbox_parked_attempt.code       the kind of the failure
 --   outbox_parked_attempt.replay_id  the replay that holds the message
 
+-- While a statement waits for its lock, as during a backup, all consumers wait too. `migrate` sets a shorter limit.
+SET @outbox_lock_wait = @@lock_wait_timeout, lock_wait_timeout = least(@@lock_wait_timeout, 5);
+
 -- MySQL has no IF NOT EXISTS for columns. If the table lacks the first one, the inner query reads the column of the outer
 -- query, which is the statement that adds them.
 SET @outbox_statement = (
@@ -49,6 +52,8 @@ LEFT JOIN outbox_parked_lane AS lane ON lane.consumer = message.consumer AND lan
     AND oldest.id = message.id
 LEFT JOIN outbox_parked_attempt AS failure
     ON failure.id = (SELECT max(id) FROM outbox_parked_attempt WHERE parked_id = message.id);
+
+SET lock_wait_timeout = @outbox_lock_wait;
 
 INSERT INTO outbox_migration (version, name, compatible_from) VALUES (25, 'effects', 1)
 ON DUPLICATE KEY UPDATE name = name;

@@ -1,23 +1,23 @@
 -- on postgres
 -- Parks events of the outbox: $1 ids, $2 shards, $3 lanes, $4 seconds until the retry, $5 causes. An event without a
 -- cause has not failed and waits behind others. One with a cause but without a retry is dead. Has no effect on events
--- that are already parked. $6 has the ids of the causes.
+-- that are already parked. $6 has the ids of the causes, $7 their codes, and $8 the reasons.
 WITH given AS MATERIALIZED (
     SELECT given.*
-    FROM unnest($1::bigint[], $2::smallint[], $3::text[], $4::float8[], $5::text[], $6::bigint[])
-        AS given (id, shard, lane, delay, cause, cause_id)
+    FROM unnest($1::bigint[], $2::smallint[], $3::text[], $4::float8[], $5::text[], $6::bigint[], $7::text[], $8::text[])
+        AS given (id, shard, lane, delay, cause, cause_id, code, reason)
 ),
 parked AS (
     INSERT INTO outbox_parked_message (
         consumer, lane, log_id, message_id, event_type, schema_version, aggregate_type, aggregate_id,
         sequence, correlation_id, causation_id, producer, occurred_at, traceparent, tracestate, headers,
-        business_key, payload
+        business_key, payload, reason
     )
     SELECT
         '@relay', given.lane, event.id, event.message_id, event.event_type, event.schema_version,
         event.aggregate_type, event.aggregate_id, event.sequence, event.correlation_id,
         event.causation_id, event.producer, event.occurred_at, event.traceparent, event.tracestate,
-        event.headers::text, event.business_key, event.payload::text
+        event.headers::text, event.business_key, event.payload::text, given.reason
     FROM given
     JOIN outbox_message AS event ON event.id = given.id
     ORDER BY event.id
@@ -47,14 +47,14 @@ lane AS (
     ORDER BY first.lane, first.id
     ON CONFLICT DO NOTHING
 )
-INSERT INTO outbox_parked_attempt (parked_id, attempt, cause)
-SELECT parked.id, 1, given.cause
+INSERT INTO outbox_parked_attempt (parked_id, attempt, cause, code)
+SELECT parked.id, 1, given.cause, given.code
 FROM parked
 JOIN given ON given.id = parked.log_id
 WHERE given.cause IS NOT NULL
 
 -- on sqlite
--- ?1 events as [{"id", "shard", "lane", "delay", "cause", "cause_id"}, ...].
+-- ?1 events as [{"id", "shard", "lane", "delay", "cause", "cause_id", "code", "reason"}, ...].
 -- `delay` is the milliseconds until the retry. An
 -- event without a cause has not failed and waits behind others. One with a cause but without a delay is dead. Has no
 -- effect on events that are already parked.
@@ -82,13 +82,13 @@ ON CONFLICT DO NOTHING;
 INSERT INTO outbox_parked_message (
     consumer, lane, log_id, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence,
     correlation_id, causation_id, producer, occurred_at, traceparent, tracestate, headers, business_key,
-    payload
+    payload, reason
 )
 SELECT
     '@relay', given.value ->> 'lane', event.id, event.message_id, event.event_type, event.schema_version,
     event.aggregate_type, event.aggregate_id, event.sequence, event.correlation_id, event.causation_id,
     event.producer, event.occurred_at, event.traceparent, event.tracestate, event.headers,
-    event.business_key, event.payload
+    event.business_key, event.payload, given.value ->> 'reason'
 FROM json_each(?1) AS given
 JOIN outbox_message AS event ON event.id = given.value ->> 'id'
 WHERE true
@@ -101,15 +101,15 @@ SET failed_id = (
 )
 WHERE consumer = '@relay' AND lane IN (SELECT value ->> 'lane' FROM json_each(?1)) AND failed_id IS NULL;
 
-INSERT INTO outbox_parked_attempt (parked_id, attempt, cause)
-SELECT parked.id, 1, given.value ->> 'cause'
+INSERT INTO outbox_parked_attempt (parked_id, attempt, cause, code)
+SELECT parked.id, 1, given.value ->> 'cause', given.value ->> 'code'
 FROM json_each(?1) AS given
 JOIN outbox_parked_message AS parked ON parked.log_id = given.value ->> 'id'
 WHERE given.value ->> 'cause' IS NOT NULL
     AND NOT EXISTS (SELECT 1 FROM outbox_parked_attempt AS known WHERE known.parked_id = parked.id)
 
 -- on mysql
--- ?1 events as [{"id", "shard", "lane", "delay", "cause", "cause_id"}, ...].
+-- ?1 events as [{"id", "shard", "lane", "delay", "cause", "cause_id", "code", "reason"}, ...].
 -- `delay` is the milliseconds until the retry. An
 -- event without a cause has not failed and waits behind others. One with a cause but without a delay is dead. Has no
 -- effect on events that are already parked.
@@ -136,7 +136,7 @@ ON DUPLICATE KEY UPDATE attempts = outbox_parked_lane.attempts;
 INSERT INTO outbox_parked_message (
     consumer, lane, log_id, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence,
     correlation_id, causation_id, producer, occurred_at, traceparent, tracestate, headers, business_key,
-    payload
+    payload, reason
 )
 SELECT
     '@relay', given.lane, event.id, event.message_id, event.event_type, event.schema_version,
@@ -145,7 +145,7 @@ SELECT
     -- The default mode of MySQL refuses to copy a zero date.
     if(concat(event.occurred_at) LIKE '%-00%', TIMESTAMP '1970-01-01 00:00:00', event.occurred_at),
     event.traceparent, event.tracestate, event.headers,
-    event.business_key, event.payload
+    event.business_key, event.payload, given.reason
 FROM rows_of(?1) AS given
 JOIN outbox_message AS event ON event.id = given.id
 WHERE NOT EXISTS (SELECT 1 FROM outbox_parked_message AS parked WHERE parked.log_id = given.id)
@@ -159,8 +159,8 @@ UPDATE rows_of(?found) AS found
 STRAIGHT_JOIN outbox_parked_lane AS lane FORCE INDEX (PRIMARY) ON lane.consumer = found.consumer
     AND lane.lane = found.lane
 SET lane.failed_id = coalesce(lane.failed_id, found.id);
-INSERT INTO outbox_parked_attempt (parked_id, attempt, cause)
-SELECT parked.id, 1, given.cause
+INSERT INTO outbox_parked_attempt (parked_id, attempt, cause, code)
+SELECT parked.id, 1, given.cause, given.code
 FROM rows_of(?1) AS given
 JOIN outbox_parked_message AS parked ON parked.log_id = given.id
 WHERE given.cause IS NOT NULL

@@ -52,7 +52,9 @@ SELECT
         SELECT CASE WHEN made.state = 'settled' THEN -made.id ELSE made.id END
         FROM outbox_parked_message AS own JOIN inbox_call AS made ON made.id = own.call_id
         WHERE own.id = parked.id AND made.state IN ('running', 'unknown', 'settled')
-    )
+    ),
+    parked.reason,
+    (SELECT code FROM outbox_parked_attempt WHERE parked_id = parked.id ORDER BY id DESC LIMIT 1) AS code
 FROM outbox_parked AS parked
 WHERE parked.id = ANY ($1::bigint[])
     AND parked.state = ANY ($4::text[])
@@ -124,7 +126,9 @@ SELECT
         SELECT CASE WHEN made.state = 'settled' THEN -made.id ELSE made.id END
         FROM outbox_parked_message AS own JOIN inbox_call AS made ON made.id = own.call_id
         WHERE own.id = parked.id AND made.state IN ('running', 'unknown', 'settled')
-    )
+    ),
+    parked.reason,
+    (SELECT code FROM outbox_parked_attempt WHERE parked_id = parked.id ORDER BY id DESC LIMIT 1) AS code
 FROM outbox_parked AS parked
 WHERE parked.id IN (SELECT value FROM json_each(?1))
     AND parked.state IN (SELECT value FROM json_each(?4))
@@ -194,7 +198,10 @@ SELECT
         SELECT CASE WHEN made.state = 'settled' THEN -made.id ELSE made.id END
         FROM outbox_parked_message AS own JOIN inbox_call AS made ON made.id = own.call_id
         WHERE own.id = parked.id AND made.state IN ('running', 'unknown', 'settled')
-    ) AS call_id
+    ) AS call_id,
+    parked.reason,
+    (SELECT code FROM outbox_parked_attempt FORCE INDEX (outbox_parked_attempt_of)
+        WHERE parked_id = parked.id ORDER BY id DESC LIMIT 1) AS code
 FROM outbox_parked AS parked
 WHERE parked.id IN (?1)
     AND parked.state IN (?4)

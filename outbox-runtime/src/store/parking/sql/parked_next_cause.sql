@@ -1,5 +1,5 @@
 -- Returns the next group of failed lanes after $1 cause id, $2 consumer and $3 `waits_for`, with its size up to $4, and
--- its oldest message with its error.
+-- its oldest message with its error and the code of that.
 
 -- on postgres
 -- Row comparisons and subqueries make the planner read the index in order, whatever its statistics say.
@@ -18,6 +18,7 @@ SELECT
     ),
     first.failed_id,
     (SELECT parked.last_cause FROM outbox_parked AS parked WHERE parked.id = first.failed_id),
+    (SELECT code FROM outbox_parked_attempt WHERE parked_id = first.failed_id ORDER BY id DESC LIMIT 1),
     -- The id of its external call if the result is unknown, and negative if an operator has answered it.
     (
         SELECT CASE WHEN made.state = 'settled' THEN -made.id ELSE made.id END
@@ -46,6 +47,7 @@ SELECT
     ),
     first.failed_id,
     (SELECT parked.last_cause FROM outbox_parked AS parked WHERE parked.id = first.failed_id),
+    (SELECT code FROM outbox_parked_attempt WHERE parked_id = first.failed_id ORDER BY id DESC LIMIT 1),
     -- The id of its external call if the result is unknown, and negative if an operator has answered it.
     (
         SELECT CASE WHEN made.state = 'settled' THEN -made.id ELSE made.id END
@@ -77,6 +79,8 @@ SELECT
     ),
     found.failed_id,
     (SELECT cause FROM outbox_parked_attempt FORCE INDEX (outbox_parked_attempt_of) WHERE parked_id = found.failed_id
+        ORDER BY id DESC LIMIT 1),
+    (SELECT code FROM outbox_parked_attempt FORCE INDEX (outbox_parked_attempt_of) WHERE parked_id = found.failed_id
         ORDER BY id DESC LIMIT 1),
     -- The id of its external call if the result is unknown, and negative if an operator has answered it.
     (

@@ -4,6 +4,9 @@
 --   outbox_parked_attempt.code       the kind of the failure
 --   outbox_parked_attempt.replay_id  the replay that holds the message
 
+-- While a statement waits for its lock, as during a backup, all consumers wait too. `migrate` sets its own limit.
+SELECT set_config('lock_timeout', '5s', true) WHERE current_setting('lock_timeout') = '0';
+
 ALTER TABLE outbox_parked_message ADD COLUMN IF NOT EXISTS reason text;
 
 ALTER TABLE outbox_parked_attempt ADD COLUMN IF NOT EXISTS code text, ADD COLUMN IF NOT EXISTS replay_id text;

@@ -1,8 +1,9 @@
 -- Parks messages of consumers, unless they were already handled or parked. The arrays have one element for each: $1
 -- consumers, $2 lanes, $3 idempotency keys, $4 causes, $5 seconds until the retries, $21 what a new lane waits for, $22
 -- the releases that could not decode them, $23 cause ids, $24 the names of their external calls, $25 the runs that
--- have republished them. A message without a cause has not failed. A cancelled or discarded one is not parked. Returns for
--- each whether it was already handled, whether it was parked, and whether it is the first of its lane.
+-- have republished them, $26 reasons, $27 codes, $28 replays. A message without a cause has not failed. A cancelled or
+-- discarded one is not parked. Returns for each whether it was already handled, whether it was parked, and whether it is the
+-- first of its lane.
 WITH given AS MATERIALIZED (
     SELECT
         given.*,
@@ -24,11 +25,11 @@ WITH given AS MATERIALIZED (
         (SELECT $11::bigint[]), (SELECT $12::text[]), (SELECT $13::text[]), (SELECT $14::text[]),
         (SELECT $15::timestamptz[]), (SELECT $16::bigint[]), (SELECT $17::text[]), (SELECT $18::text[]),
         (SELECT $19::text[]), (SELECT $20::text[]), (SELECT $21::text[]), (SELECT $22::text[]), (SELECT $23::bigint[]),
-        (SELECT $24::text[]), (SELECT $25::text[])
+        (SELECT $24::text[]), (SELECT $25::text[]), (SELECT $26::text[]), (SELECT $27::text[]), (SELECT $28::text[])
     ) WITH ORDINALITY AS given (
         consumer, lane, key, cause, delay, message_id, event_type, schema_version, aggregate_type, aggregate_id,
         sequence, correlation_id, causation_id, producer, occurred_at, occurred_nanos, traceparent, tracestate,
-        headers, payload, waits_for, failed_release, cause_id, call_name, run, place
+        headers, payload, waits_for, failed_release, cause_id, call_name, run, reason, code, replay_id, place
     )
     -- The planner then expects one row, and uses the indexes even while the tables are small.
     LIMIT (SELECT cardinality($1::text[]))
@@ -37,11 +38,12 @@ parked AS (
     INSERT INTO outbox_parked_message (
         consumer, lane, idempotency_key, message_id, event_type, schema_version, aggregate_type,
         aggregate_id, sequence, correlation_id, causation_id, producer, occurred_at, occurred_nanos,
-        traceparent, tracestate, headers, payload, call_id
+        traceparent, tracestate, headers, payload, reason, call_id
     )
     SELECT
         consumer, lane, key, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence,
         correlation_id, causation_id, producer, occurred_at, occurred_nanos, traceparent, tracestate, headers, payload,
+        reason,
         -- The link keeps an answer from retention. A running call gets it under its lock.
         (SELECT id FROM inbox_call WHERE message_id = given.message_id AND name = given.call_name AND state <> 'running')
     FROM given
@@ -53,7 +55,7 @@ parked AS (
 added AS MATERIALIZED (
     SELECT DISTINCT ON (parked.id)
         parked.id, given.place, given.consumer, given.lane, given.waits_for, given.delay, given.cause, given.cause_id,
-        given.event_type, given.schema_version, given.failed_release
+        given.event_type, given.schema_version, given.failed_release, given.code, given.replay_id
     FROM given
     JOIN parked ON parked.consumer = given.consumer AND parked.message_id = given.message_id
 ),
@@ -82,8 +84,8 @@ lane AS (
     RETURNING failed_id
 ),
 attempt AS (
-    INSERT INTO outbox_parked_attempt (parked_id, attempt, cause)
-    SELECT id, 1, cause FROM added WHERE cause IS NOT NULL
+    INSERT INTO outbox_parked_attempt (parked_id, attempt, cause, code, replay_id)
+    SELECT id, 1, cause, code, replay_id FROM added WHERE cause IS NOT NULL
 )
 SELECT
     given.is_handled IS NOT NULL,

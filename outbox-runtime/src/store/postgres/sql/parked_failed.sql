@@ -1,11 +1,12 @@
 -- Records failed retries: $1 ids, $2 numbers of earlier failed attempts, $3 seconds until the next retry, or NULL for
 -- dead messages, $4 causes, $5 lanes to which messages move, or NULL, $6 releases that could not decode the messages,
--- or NULL, $7 cause ids, $8 number of attempts to keep. Returns the recorded ids. Messages that are no longer the first
--- of their lane, or were requeued, are left out.
+-- or NULL, $7 cause ids, $8 number of attempts to keep, $9 codes, $10 replays. Returns the recorded ids. Messages that are
+-- no longer the first of their lane, or were requeued, are left out.
 WITH given AS MATERIALIZED (
     SELECT given.*
-    FROM unnest($1::bigint[], $2::integer[], $3::float8[], $4::text[], $5::text[], $6::text[], $7::bigint[])
-        AS given (id, attempts, delay, cause, own_lane, failed_release, cause_id)
+    FROM unnest(
+        $1::bigint[], $2::integer[], $3::float8[], $4::text[], $5::text[], $6::text[], $7::bigint[], $9::text[], $10::text[]
+    ) AS given (id, attempts, delay, cause, own_lane, failed_release, cause_id, code, replay_id)
 ),
 lane_of AS MATERIALIZED (
     -- Locks the lane before its messages, like operators do.
@@ -27,6 +28,8 @@ failed AS MATERIALIZED (
         lane_of.delay,
         lane_of.cause,
         lane_of.cause_id,
+        lane_of.code,
+        lane_of.replay_id,
         lane_of.own_lane,
         lane_of.failed_release,
         parked.event_type,
@@ -87,8 +90,8 @@ lane AS (
     WHERE lane.consumer = failed.consumer AND lane.lane = failed.lane
 ),
 attempt AS (
-    INSERT INTO outbox_parked_attempt (parked_id, attempt, cause)
-    SELECT failed.id, failed.attempts, failed.cause FROM failed
+    INSERT INTO outbox_parked_attempt (parked_id, attempt, cause, code, replay_id)
+    SELECT failed.id, failed.attempts, failed.cause, failed.code, failed.replay_id FROM failed
 ),
 forgotten AS (
     DELETE FROM outbox_parked_attempt AS attempt

@@ -40,13 +40,6 @@ impl Metadata {
         self.header(REPUBLISH_RUN)
     }
 
-    /// A text that only the headers of this republished copy contain. It tells the copy from its original, which has
-    /// the same message id.
-    pub(crate) fn republish_run(&self) -> Option<&str> {
-        let run = self.header(REPUBLISH_RUN).unwrap_or(REPUBLISHED_FOR);
-        self.republished_for().map(|_| run)
-    }
-
     /// Whether the operator allowed a repeated effect.
     pub(crate) fn allows_repeated_effects(&self) -> bool {
         self.header(REPEATED_EFFECTS).is_some()

@@ -285,7 +285,7 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `key = "{message_id}"` | The idempotency key. Messages with the same key are duplicates for this consumer. | required |
 /// | `consumer = "inventory.reserve-stock"` | The consumer's name in the inbox. To change it, use `renamed_from`. | the function's name |
 /// | `renamed_from = "old-name"` | The former name of the consumer, or an array of them. The consumer keeps its keys and parked messages. | none |
-/// | `shared_key` | Events of other types or of other ticks are meant to have the same key, so that only the first one has an effect. | off |
+/// | `shared_key` | Different events are meant to have the same key, and only the first one has an effect. Without it, the others become dead letters. | off |
 /// | `unique_across_tenants`, `without_tenant` | In a service with tenants: the key and the stream need no tenant; a message may lack the tenant. | off |
 /// | `grouped` | The calls for a batch of messages run at the same time, and share the statements of their loads and saves. A call can be cancelled and repeated, so it must have no effect outside of its unit of work. | off |
 /// | `start = beginning` | A new consumer first gets all past events in order, from `DatabaseBroker`. If retention has removed some, the app does not start; `start = oldest` accepts that. On one handler, it applies to the whole consumer. | only new events |

@@ -9,7 +9,8 @@ use crate::streams::Source;
 
 // ANCHOR: billing
 /// The copies of an event have different message ids, so the key is the event's own.
-#[idempotent_handler(consumer = "billing.add-line", key = "{event.event_id}")]
+/// They can differ in a time, so `shared_key` lets the first one win.
+#[idempotent_handler(consumer = "billing.add-line", key = "{event.event_id}", shared_key)]
 async fn add_line<DB: ShopDb>(
     event: Envelope<ItemAdded>,
     uow: &mut UnitOfWork<'_, DB>,

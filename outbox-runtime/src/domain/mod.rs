@@ -2,6 +2,7 @@
 
 mod aggregate;
 mod chain;
+mod content;
 mod context;
 mod decoder;
 mod envelope;
@@ -25,6 +26,7 @@ mod unadded;
 pub(crate) use aggregate::CommitFlag;
 pub use aggregate::{Aggregate, AggregateRoot, Raises};
 pub(crate) use chain::{CHAIN_HEADER, Chain};
+pub(crate) use content::Content;
 pub use context::{ContextError, MessageContext};
 pub(crate) use context::{check_correlation_id, check_header};
 pub use decoder::EventDecoder;

@@ -7,7 +7,9 @@ use futures_util::future::BoxFuture;
 use super::call::CallRegistration;
 use super::failure::HandlerError;
 use super::state::{StateRequirement, States};
-use crate::domain::{DecodeError, EventDecoder, KeyScope, Message, Tenants, has_no_values};
+use crate::domain::{
+    Content, DecodeError, EventDecoder, KeyScope, Message, Tenants, has_no_values,
+};
 use crate::store::{Backend, ConsumerList};
 use crate::unit_of_work::UnitOfWork;
 
@@ -108,6 +110,12 @@ impl HandlerRegistration {
             true => format!("{key}:{}", message.metadata.message_id),
             false => key,
         })
+    }
+
+    /// The fingerprint by which a message is told from another one with its key. `None` if the key alone decides.
+    pub(crate) fn deciding_content(&self, message: &Message) -> Option<Content> {
+        let template = self.template.filter(|key| !key.is_shared);
+        template.map(|_| Content::of(message))
     }
 
     /// The scope of the handler's key and stream for a message.

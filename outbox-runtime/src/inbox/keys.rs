@@ -1,10 +1,11 @@
-//! A message with its idempotency key, and the checks for a key that two different messages have.
+//! A message with its idempotency key, and the check whether a message under a known key is a duplicate.
 //!
-//! - **Reused keys** are built from an aggregate's sequence. After its database was restored, a producer uses sequences
-//!   again for new events. But another system may also send the same event again with a new message id. Only an
-//!   operator can tell, so the second message becomes a dead letter. After a requeue of that dead letter, it is handled
-//!   under a key of its own. A requeue for another cause does not count.
-//! - **Ambiguous keys** are a mistake: keys without a value, one key for two event types, and one for two days of a job.
+//! The same message is one, and so is an event with the same content. Another event would be lost if it were skipped, and
+//! could repeat an effect if it ran. Only an operator can tell, so it becomes a dead letter. After a requeue of that dead
+//! letter, it is handled under a key of its own. A requeue for another cause does not count.
+//!
+//! If the key is built from an aggregate's sequence, each other message counts as another event: after its database was
+//! restored, a producer uses sequences again. The aggregate's later events wait behind that dead letter.
 
 use tracing::Level;
 use uuid::Uuid;
@@ -12,12 +13,11 @@ use uuid::Uuid;
 use super::context::Context;
 use super::failure::Failure;
 use super::handlers::Handler;
-use crate::domain::Message;
+use crate::domain::{Content, Message};
 use crate::error::error_text;
 use crate::service::WriteTransaction;
 use crate::store::stored_texts::REUSED_KEY;
-use crate::store::{Error, FailureCode, Reservation, Session, TakenMessage};
-use crate::telemetry::spans::log_parent;
+use crate::store::{Error, FailureCode, KeyOwner, Reservation, TakenMessage};
 
 const CHECKING: &str = "checking an idempotency key";
 
@@ -48,36 +48,71 @@ impl<'a> KeyedMessage<'a> {
         self
     }
 
+    /// The fingerprint of its event. `None` if its key contains the message id.
+    pub(super) fn content(self) -> Option<Content> {
+        let template = self.handler.registration.template;
+        template.map(|_| Content::of(self.message))
+    }
+
     /// Its inbox row. With a `lane`, the reservation also checks whether that lane is parked.
-    pub(super) const fn reservation(self, lane: Option<&'a str>) -> Reservation<'a> {
+    pub(super) fn reservation(
+        self,
+        lane: Option<&'a str>,
+        content: Option<&'a Content>,
+    ) -> Reservation<'a> {
         Reservation {
             consumer: self.handler.registration.consumer,
             idempotency_key: self.key,
             lane,
             metadata: &self.message.metadata,
+            content: content.map(Content::as_str),
             token: 0,
         }
     }
 
-    /// The key for a message whose key is reused.
+    /// The key under which it runs if another event has its key.
     pub(super) fn own_key(self) -> String {
-        format!("{}:{}", self.key, self.message.metadata.message_id)
+        match self.has_sequence() {
+            true => format!("{}:{}", self.key, self.message.metadata.message_id),
+            false => Content::of(self.message).own_key(self.key),
+        }
     }
 
-    /// Whether the message only seems to be a duplicate.
-    pub(super) async fn is_key_reused(
-        self,
-        context: &Context,
-        transaction: &mut WriteTransaction,
-    ) -> Result<bool, Error> {
-        let reservation = self.reservation(None);
-        if !self.handler.registration.key_has_sequence || reservation.metadata.aggregate.is_none() {
-            return Ok(false);
+    /// Whether its key is built from the sequence of its aggregate.
+    pub(super) fn has_sequence(self) -> bool {
+        self.handler.registration.key_has_sequence && self.message.metadata.aggregate.is_some()
+    }
+
+    /// Whether each message under its key is a duplicate.
+    pub(super) fn trusts_key(self) -> bool {
+        let template = self.handler.registration.template;
+        template.is_none_or(|key| key.is_shared)
+    }
+
+    /// Returns a failure unless it is a duplicate of the message that has its key.
+    pub(super) fn conflict_with(self, owner: &KeyOwner) -> Option<Failure> {
+        if self.trusts_key() || owner.message_id == self.message.metadata.message_id.as_uuid() {
+            return None;
         }
-        let found = context
-            .store()
-            .is_key_reused(transaction.connection(), reservation);
-        Box::pin(found).await.map_err(Error::database(CHECKING))
+        if self.has_sequence() {
+            return Some(reused_sequence(owner));
+        }
+        let is_other = !owner.has_content(self.content().as_ref());
+        is_other.then(|| self.other_event(owner))
+    }
+
+    pub(super) fn other_event(self, owner: &KeyOwner) -> Failure {
+        let (own, first) = (
+            &self.message.metadata,
+            error_text::cause(&owner.event_type, None),
+        );
+        let reason = format!(
+            "{REUSED_KEY}has the same key, but other content: {first} {} was first, and this is {} {}; requeue it if it \
+             needs an effect of its own, or discard it; then change the handler's `key`, or add `shared_key` if only the \
+             first event counts",
+            owner.message_id, own.event_type, own.message_id
+        );
+        Failure::refused_as(FailureCode::ReusedKey, reason)
     }
 
     /// The key that another release has for the message: without the tenant, or without the id that a key without values
@@ -96,76 +131,6 @@ impl<'a> KeyedMessage<'a> {
             .ok()?;
         let has_values = registration.saga_key().is_some() || registration.template.is_some();
         (has_values && !scope.is_empty()).then(|| registration.plain_key_of(self.message).ok())?
-    }
-
-    /// Reports a duplicate whose key belongs to an event of another type, until the process ends, or of another tick.
-    pub(super) async fn report_collision(
-        self,
-        context: &Context,
-        transaction: &mut WriteTransaction,
-    ) -> Result<(), Error> {
-        if self.lacks_tick_day() {
-            Box::pin(self.report_repeated_key(context, transaction.connection())).await?;
-        }
-        let (registration, consumer) = (self.handler.registration, self.handler.name);
-        let can_collide = registration.template.is_some_and(|key| key.can_collide);
-        if !can_collide
-            || context
-                .consumers()
-                .event_types_of(registration.consumer)
-                .len()
-                < 2
-        {
-            return Ok(());
-        }
-        let event_type = registration.event_type;
-        let keys = [self.key.to_owned()];
-        let owner = owners(context, transaction, registration.consumer, &keys)
-            .await?
-            .pop();
-        let Some((.., other)) = owner.filter(|(.., other)| other != event_type) else {
-            return Ok(());
-        };
-        let reason = format!(
-            "consumer {consumer} has dropped {event_type} as a duplicate of {}, because both have the same key; change \
-             one key and republish the dropped events, or add `shared_key` to the handlers if you mean it",
-            error_text::cause(&other, None)
-        );
-        // Each one has a line, because nothing else records which events to republish.
-        let message_id = self.message.metadata.message_id;
-        tracing::warn!(parent: log_parent(), consumer, %message_id, "dropped an event, because another type has its key");
-        let part = format!("key of {consumer} for {event_type}");
-        context.health.degrade(&part, reason);
-        Ok(())
-    }
-
-    /// Whether the message follows from a tick, and one of another day can have its key.
-    pub(super) fn lacks_tick_day(self) -> bool {
-        let template = self.handler.registration.template;
-        template.is_some_and(|key| !key.is_shared) && self.message.metadata.lacks_tick_day(self.key)
-    }
-
-    /// Warns about such a duplicate, unless it is a redelivery. The health stays, because a job may mean to repeat its
-    /// events until one is handled.
-    pub(super) async fn report_repeated_key(
-        self,
-        context: &Context,
-        connection: &mut dyn Session,
-    ) -> Result<(), Error> {
-        let found = context
-            .store()
-            .is_key_reused(connection, self.reservation(None));
-        if found.await.map_err(Error::database(CHECKING))? {
-            let metadata = &self.message.metadata;
-            let (event_type, message_id) = (&metadata.event_type, metadata.message_id);
-            let text = format!(
-                "consumer `{}` has dropped a new {event_type} of a recurring job, because an earlier event had its key; put \
-                 the day into the event and the key, or add `shared_key` to the handler if you mean it (message {message_id})",
-                self.handler.name
-            );
-            self.warn(context, "keys of jobs", text);
-        }
-        Ok(())
     }
 
     /// Each consumer has its own topic, because the log takes texts that differ in a name for one cause.
@@ -195,17 +160,52 @@ pub(super) async fn handled_under_former_keys(
     }
     let owners = owners(context, transaction, consumer, &keys).await?;
     let pairs = keys.into_iter().zip(ids);
-    let own = pairs.filter(|(key, id)| owners.iter().any(|one| one.0 == *key && one.1 == *id));
+    let own = pairs.filter(|(key, id)| {
+        owners
+            .iter()
+            .any(|one| one.key == *key && one.message_id == *id)
+    });
     Ok(own.map(|(_, id)| id).collect())
 }
 
-/// Those of the keys that are in the inbox, each with the id and the event type of its message.
+/// Returns the failure of the first message that only seems to be a duplicate. The messages have one consumer, and their keys
+/// are in the inbox.
+pub(super) async fn find_conflict(
+    context: &Context,
+    transaction: &mut WriteTransaction,
+    mut messages: Vec<KeyedMessage<'_>>,
+) -> Result<Option<Failure>, Error> {
+    messages.retain(|keyed| !keyed.trusts_key());
+    let Some(consumer) = messages
+        .first()
+        .map(|one| one.handler.registration.consumer)
+    else {
+        return Ok(None);
+    };
+    let keys = Vec::from_iter(messages.iter().map(|keyed| keyed.key.to_owned()));
+    let owners = owners(context, transaction, consumer, &keys).await?;
+    for keyed in messages {
+        let owner = owners.iter().find(|owner| owner.key == keyed.key);
+        let Some(failure) = owner.and_then(|owner| keyed.conflict_with(owner)) else {
+            continue;
+        };
+        let (key, id) = (keyed.own_key(), keyed.message.metadata.message_id.as_uuid());
+        let found = context
+            .store()
+            .has_own_row(transaction.connection(), consumer, &key, id);
+        if !Box::pin(found).await.map_err(Error::database(CHECKING))? {
+            return Ok(Some(failure));
+        }
+    }
+    Ok(None)
+}
+
 async fn owners(
     context: &Context,
     transaction: &mut WriteTransaction,
     consumer: &str,
     keys: &[String],
-) -> Result<Vec<(String, Uuid, String)>, Error> {
+) -> Result<Vec<KeyOwner>, Error> {
     let owners = context
         .store()
         .key_owners(transaction.connection(), consumer, keys);
@@ -213,29 +213,19 @@ async fn owners(
 }
 
 /// The key under which a parked message is handled.
-pub(super) async fn key_of_parked(
-    context: &Context,
-    transaction: &mut WriteTransaction,
-    handler: Handler,
-    taken: &TakenMessage,
-) -> Result<String, Failure> {
+pub(super) fn key_of_parked(handler: Handler, taken: &TakenMessage) -> Result<String, Failure> {
     let key = handler.key(&taken.message)?;
-    let keyed = KeyedMessage::new(handler, &taken.message, &key);
-    match keyed.is_key_reused(context, transaction).await? {
-        false => Ok(key),
-        true if taken.may_reuse_key => Ok(keyed.own_key()),
-        true => Err(reused_key()),
-    }
+    Ok(match taken.may_reuse_key {
+        true => KeyedMessage::new(handler, &taken.message, &key).own_key(),
+        false => key,
+    })
 }
 
-/// The failure of a message whose key belongs to another one.
-pub(super) fn reused_key() -> Failure {
-    Failure::refused_as(
-        FailureCode::ReusedKey,
-        format!(
-            "{REUSED_KEY}was handled under the same key, which is built from the sequence; if the \
-         producer's database was restored, this is a new event: requeue it; if the producer has sent the same event \
-         again, discard it"
-        ),
-    )
+fn reused_sequence(owner: &KeyOwner) -> Failure {
+    let reason = format!(
+        "{REUSED_KEY}({}) has the same key, which is built from the sequence; if the producer's database was restored, \
+         this is a new event: requeue it; if the producer has sent the same event again, discard it",
+        owner.message_id
+    );
+    Failure::refused_as(FailureCode::ReusedSequence, reason)
 }

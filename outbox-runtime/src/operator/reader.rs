@@ -13,8 +13,8 @@ use crate::service::{Service, store_read};
 #[cfg(feature = "contracts")]
 use crate::store::inspect::payloads::StoredPayload;
 use crate::store::{
-    BrokerKind, CallRow, ConsumerList, Error, FlowEvent, LogContent, LogRequest, Probe, Receipt,
-    Reservation, ShardSet, Subscription,
+    BrokerKind, CallRow, ConsumerList, Error, FlowEvent, KeyOwner, LogContent, LogRequest, Probe,
+    Receipt, ShardSet, Subscription,
 };
 
 const READING_INBOX: &str = "reading the consumer's inbox";
@@ -133,8 +133,9 @@ impl Service {
         read!(self, calls_of_messages(ids))
     }
 
-    pub(super) async fn is_handled(&self, reservation: Reservation<'_>) -> Result<bool> {
-        Ok(read!(self, is_handled(reservation))?.0)
+    pub(super) async fn key_owner(&self, consumer: &str, key: String) -> Result<Option<KeyOwner>> {
+        let keys = [key];
+        Ok(read!(self, key_owners(consumer, &keys))?.pop())
     }
 
     pub(super) async fn message(&self, position: i64) -> Result<Option<Box<Message>>> {

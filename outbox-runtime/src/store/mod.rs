@@ -77,7 +77,7 @@ pub(crate) use inbox::outcomes::AwaitedMessage;
 pub use inbox::outcomes::WaitOutcome;
 pub(crate) use inbox::pauses::PauseRow;
 pub(crate) use inbox::pauses::{FOLLOWS_PAUSES, PauseInstance};
-pub(crate) use inbox::reservations::{AttemptStep, EarlierRow};
+pub(crate) use inbox::reservations::{AttemptStep, EarlierRow, KeyOwner};
 pub use inbox::reservations::{InboxStore, Reservation, ReserveResult};
 pub use inbox::running::RunningMessage;
 #[cfg(feature = "sequences")]

@@ -29,6 +29,8 @@ mod rates;
 mod restore;
 #[cfg(feature = "all-tests")]
 mod results;
+#[cfg(feature = "all-tests")]
+mod senders;
 mod shop;
 #[cfg(feature = "all-tests")]
 mod statements;

@@ -3,7 +3,7 @@
 use outbox_runtime::Message;
 use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, Log, MockSubscriber, TestDatabase, message};
+use outbox_tests::{Fixture, MockSubscriber, TestDatabase, message};
 
 use crate::metrics::in_one_thread;
 use crate::support::{Noted, Running, Script, acknowledged, consumer, noted, options};
@@ -11,8 +11,8 @@ use crate::support::{Noted, Running, Script, acknowledged, consumer, noted, opti
 in_one_thread!(
     keys_without_any_value_are_distinguished_by_the_message_id,
     a_message_that_was_handled_under_a_key_without_values_stays_a_duplicate,
-    a_key_of_two_event_types_is_reported,
-    a_shared_key_is_not_reported,
+    an_event_under_the_key_of_another_type_is_a_dead_letter,
+    with_a_shared_key_the_first_event_wins,
 );
 
 #[domain_event(version = 1)]
@@ -80,7 +80,7 @@ handler!(
     give,
     CashReturned,
     consumer = "cash.twins",
-    key = "{event.reference}:v1"
+    key = "{event.reference}:v{schema_version}"
 );
 handler!(
     first,
@@ -166,20 +166,16 @@ async fn a_message_that_was_handled_under_a_key_without_values_stays_a_duplicate
 }
 
 /// Delivers an event whose key another type has: directly, behind a parked message, and before the key is stored.
-/// Returns the log and the health.
-async fn collide<DB: TestDatabase>(
-    fixture: &Fixture<DB>,
-    name: &'static [&'static str],
-) -> (String, String) {
-    let (log, _recording) = Log::record();
+/// Returns the number of dead letters.
+async fn collide<DB: TestDatabase>(fixture: &Fixture<DB>, name: &'static [&'static str]) -> i64 {
     let subscriber = MockSubscriber::new();
     let consumer = consumer(fixture, &subscriber, &Script::default(), name);
     let deliveries = async {
         let paid = taken(Some("1"), Some("a"), 1);
-        for message in [&paid, &paid, &taken(Some("1"), Some("a"), 10)] {
+        for message in [&paid, &paid, &taken(Some("1"), Some("a"), 1)] {
             acknowledged(&subscriber, message).await;
         }
-        assert!(consumer.health().get().is_healthy(), "true duplicates");
+        assert_eq!(fixture.number(PARKED).await, 0, "true duplicates");
         for message in [
             returned("1", "a", 20),
             taken(Some("dead"), Some("b"), -1),
@@ -193,26 +189,29 @@ async fn collide<DB: TestDatabase>(
         let discard = fixture
             .outbox
             .dead_letters()
-            .discard(ParkedFilter::new(), note);
+            .discard(ParkedFilter::new().cause("negative"), note);
         assert_eq!(discard.finish().await.unwrap().done, 1);
-        fixture.wait_for(PARKED, 1).await;
+        fixture
+            .wait_for(&format!("{PARKED} WHERE state = 'waiting'"), 0)
+            .await;
     };
     consumer.run_until(deliveries).await.unwrap();
     assert_eq!(noted(fixture).await, [1, 2]);
-    (log.text(), consumer.health().get().to_string())
+    fixture
+        .number(&format!("{PARKED} WHERE state = 'dead'"))
+        .await
 }
 
-async fn a_key_of_two_event_types_is_reported<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (log, health) = collide(&fixture, &["cash.twins"]).await;
-    let at_startup = "of the consumer `cash.twins` have the same key `{event.reference}:v1`";
-    assert_eq!(log.matches(at_startup).count(), 1, "{log}");
-    let dropped = "consumer cash.twins has dropped CashReturned as a duplicate of CashTaken";
-    assert_eq!(log.matches("another type has its key").count(), 3, "{log}");
-    assert!(health.contains(dropped), "{health}");
+async fn an_event_under_the_key_of_another_type_is_a_dead_letter<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    assert_eq!(collide(&fixture, &["cash.twins"]).await, 3);
+    let both = format!(
+        "{PARKED} WHERE last_cause LIKE '%CashTaken % was first, and this is CashReturned %'"
+    );
+    assert_eq!(fixture.number(&both).await, 3);
 }
 
-async fn a_shared_key_is_not_reported<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (log, health) = collide(&fixture, &["cash.shared"]).await;
-    assert!(!log.contains("same key"), "{log}");
-    assert_eq!(health, "healthy");
+async fn with_a_shared_key_the_first_event_wins<DB: TestDatabase>(fixture: Fixture<DB>) {
+    assert_eq!(collide(&fixture, &["cash.shared"]).await, 0);
 }

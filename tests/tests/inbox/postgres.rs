@@ -67,6 +67,7 @@ async fn a_duplicate_does_not_abort_the_transaction() {
     let store = Postgres::new_store(&Names::default());
     let reservation = Reservation {
         token: 0,
+        content: None,
         consumer: "c",
         idempotency_key: "k",
         lane: Some("l"),
@@ -182,6 +183,7 @@ mod slow {
             let key = n.to_string();
             let reservation = Reservation {
                 token: 0,
+                content: None,
                 consumer: "c",
                 idempotency_key: &key,
                 lane: Some("lane"),

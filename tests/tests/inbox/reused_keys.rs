@@ -1,10 +1,11 @@
-//! Two messages with one idempotency key that is built from the sequence.
+//! Two messages with one idempotency key.
 
 use std::sync::Arc;
 
 use outbox_runtime::Message;
 use outbox_runtime::dead_letters::{Note, ParkedFilter};
 use outbox_runtime::inbox::ConsumerOptions;
+use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
 use outbox_tests::{
@@ -23,12 +24,18 @@ on_each_database!(
     a_reused_key_in_a_batch_is_parked_alone,
     a_reused_key_behind_a_parked_message_is_not_dropped,
     a_requeue_for_another_cause_does_not_accept_a_reused_key,
-    another_message_under_a_key_without_the_sequence_is_a_duplicate,
+    #[ci(all)]
+    another_event_under_a_known_key_is_a_dead_letter_that_delays_nothing,
+    #[ci(all)]
+    another_event_is_found_in_a_batch_and_after_a_pause,
+    a_key_of_the_previous_release_counts_as_equal,
 );
 
 const BY_SEQUENCE: &str = "refunds.by_sequence";
 const BY_ACCOUNT: &str = "refunds.by_account";
 
+const OTHER: &str =
+    "SELECT count(*) FROM outbox_parked WHERE state = 'dead' AND last_cause LIKE '%other content%'";
 const REUSED: &str = "SELECT count(*) FROM outbox_parked \
                       WHERE state = 'dead' AND last_cause LIKE '%another id%sequence%requeue%discard%'";
 
@@ -39,7 +46,8 @@ struct Refunded {
 }
 
 #[idempotent_handler(consumer = "refunds.by_sequence", key = "{aggregate_id}:{sequence}")]
-async fn by_sequence<DB: Stores<Account>>(
+#[idempotent_handler(consumer = "refunds.by_account", key = "{event.account}")]
+async fn pay_back<DB: Stores<Account>>(
     event: Envelope<Refunded>,
     uow: &mut UnitOfWork<'_, DB>,
     State(script): State<Script>,
@@ -49,16 +57,6 @@ async fn by_sequence<DB: Stores<Account>>(
     uow.save(&mut account).await?;
     let context = uow.context();
     script.play(BY_SEQUENCE, &event.metadata, context).await
-}
-
-#[idempotent_handler(consumer = "refunds.by_account", key = "{aggregate_id}")]
-async fn by_account<DB: Stores<Account>>(
-    event: Envelope<Refunded>,
-    uow: &mut UnitOfWork<'_, DB>,
-) -> Result<(), LedgerError> {
-    let mut account = uow.get::<Account>(&event.account).await?;
-    account.credit(event.cents);
-    Ok(uow.save(&mut account).await?)
 }
 
 /// A message with a new id. The tests use powers of ten, so each digit of a balance counts the effects of one message.
@@ -215,11 +213,117 @@ async fn a_requeue_for_another_cause_does_not_accept_a_reused_key<DB: TestDataba
     assert_eq!(balance(&fixture, "a").await, 11);
 }
 
-async fn another_message_under_a_key_without_the_sequence_is_a_duplicate<DB: TestDatabase>(
+async fn another_event_under_a_known_key_is_a_dead_letter_that_delays_nothing<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     let service = Service::start(&fixture, &[BY_ACCOUNT], options()).await;
+    let (first, other) = (refund("a", 1, 1), refund("a", 3, 10));
+    let mut next = refund("b", 5, 1);
+    next.metadata.aggregate.as_mut().unwrap().aggregate_id = "a".to_owned();
+    for message in [&first, &first, &refund("a", 2, 1), &other, &other, &next] {
+        service.deliver(message).await;
+    }
+    assert_eq!(
+        (balance(&fixture, "a").await, balance(&fixture, "b").await),
+        (1, 1)
+    );
+    let causes = fixture.texts("SELECT last_cause FROM outbox_parked").await;
+    let names = |message: &Message| causes[0].contains(&message.metadata.message_id.to_string());
+    assert!(
+        causes.len() == 1 && names(&first) && names(&other),
+        "{causes:?}"
+    );
+
+    // It is raised twice too, and still has one effect.
+    service.deliver(&refund("a", 6, 10)).await;
+    assert_eq!(fixture.requeue(ParkedFilter::new()).await, 2);
+    fixture
+        .wait_for("SELECT count(*) FROM outbox_parked", 0)
+        .await;
+    for message in [&other, &refund("a", 7, 10), &first] {
+        service.deliver(message).await;
+    }
+    assert_eq!(
+        (parked(&fixture).await, balance(&fixture, "a").await),
+        (0, 11)
+    );
+
+    let unwanted = refund("a", 8, 100);
+    service.deliver(&unwanted).await;
+    let note = Note::new("test", "it was paid in cash").unwrap();
+    let discarded = fixture
+        .outbox
+        .dead_letters()
+        .discard(ParkedFilter::new(), note);
+    assert_eq!(discarded.finish().await.unwrap().done, 1);
+    service.deliver(&unwanted).await;
+    service.running.stop().await.unwrap();
+    assert_eq!(
+        (parked(&fixture).await, balance(&fixture, "a").await),
+        (0, 11)
+    );
+}
+
+async fn another_event_is_found_in_a_batch_and_after_a_pause<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let service = Service::start(&fixture, &[BY_ACCOUNT], options().concurrency(1).batch(8)).await;
+    let in_one_batch = async |attempts, cents: [i64; 3]| {
+        let gate = Arc::new(Semaphore::new(0));
+        service
+            .script
+            .set(BY_SEQUENCE, [Behaviour::WaitFor(Arc::clone(&gate))]);
+        fixture
+            .run_sql("DELETE FROM inbox_message WHERE idempotency_key = 'd'")
+            .await;
+        let first = service.subscriber.deliver(&refund("d", 1, 1));
+        service.script.wait_for_attempts(attempts).await;
+        let batch = ["a", "b", "c"].into_iter().zip(cents);
+        let batch =
+            batch.map(|(account, cents)| service.subscriber.deliver(&refund(account, 1, cents)));
+        let outcomes = Vec::from_iter(batch);
+        service.subscriber.wait_until_received().await;
+        gate.add_permits(1);
+        for outcome in outcomes.into_iter().chain([first]) {
+            assert_eq!(outcome.await.unwrap(), DeliveryOutcome::Acknowledged);
+        }
+    };
+    in_one_batch(1, [1, 1, 1]).await;
+    in_one_batch(5, [1, 10, 1]).await;
+    assert_eq!(service.running.consumer.counts().batches_rolled_back, 1);
+    assert_eq!(
+        (fixture.number(OTHER).await, parked(&fixture).await),
+        (1, 1)
+    );
+
+    let mode = || Mode::Apply(Note::new("test", "maintenance").unwrap());
+    fixture
+        .outbox
+        .pause_consumer(BY_ACCOUNT, mode())
+        .await
+        .unwrap();
+    for message in [refund("a", 2, 1), refund("c", 2, 10)] {
+        service.deliver(&message).await;
+    }
+    fixture
+        .outbox
+        .resume_consumer(BY_ACCOUNT, mode())
+        .await
+        .unwrap();
+    fixture.wait_for(OTHER, 2).await;
+    service.running.stop().await.unwrap();
+    assert_eq!(parked(&fixture).await, 2);
+    for account in ["a", "b", "c"] {
+        assert_eq!(balance(&fixture, account).await, 1, "{account}");
+    }
+}
+
+async fn a_key_of_the_previous_release_counts_as_equal<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let service = Service::start(&fixture, &[BY_ACCOUNT], options()).await;
     service.deliver(&refund("a", 1, 1)).await;
+    fixture
+        .run_sql("UPDATE inbox_message SET content = NULL")
+        .await;
     service.deliver(&refund("a", 1, 10)).await;
     assert_eq!(service.running.consumer.counts().duplicates, 1);
     service.running.stop().await.unwrap();

@@ -168,30 +168,25 @@ async fn a_foreign_tick_runs_only_a_job_without_a_schedule<DB: TestDatabase>(fix
 }
 
 #[tokio::test]
-async fn a_key_without_the_day_is_reported_in_the_second_night() {
+async fn a_key_without_the_day_gives_a_dead_letter_in_the_second_night() {
     let (fixture, (log, _guard)) = (sqlite().await, Log::record());
-    let reported = || {
-        let text = log.text();
-        let lines = Vec::from_iter(
-            text.lines()
-                .filter(|line| line.contains("of a recurring job")),
-        );
-        ["daily", "first", "wrong", "charge", "saga"].map(|name| {
-            lines
-                .iter()
-                .any(|line| line.contains(&format!("night-fee.{name}")))
-        })
-    };
+    let dead = "SELECT consumer FROM outbox_parked WHERE state = 'dead' ORDER BY 1";
     let app = start_job(&fixture.outbox, "night").await;
     app.advance(DAY / 2).await.unwrap();
-    app.deliver(&app.published::<FeeDue>().unwrap()[0])
-        .await
-        .unwrap();
-    assert_eq!(reported(), [false; 5]);
-    app.advance(DAY).await.unwrap();
     raise_by_hand(&fixture.outbox).await;
-    assert_eq!(days(&app).await, "28 29 29");
-    assert_eq!(reported(), [false, false, true, true, true]);
+    assert_eq!(days(&app).await, "28 28");
+    assert!(!log.text().contains("of a recurring job"));
+    app.advance(DAY).await.unwrap();
+    let error = app.handle_all().await.unwrap_err().to_string();
+    assert!(error.contains("shared_key"), "{error}");
+    assert_eq!(
+        fixture.texts(dead).await,
+        ["night-fee.charge", "night-fee.wrong"]
+    );
+    assert!(
+        log.text()
+            .contains("of a recurring job can't start its saga again")
+    );
 }
 
 #[tokio::test]

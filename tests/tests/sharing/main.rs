@@ -2,6 +2,7 @@
 #![cfg(all(feature = "sqlite", feature = "postgres"))]
 #![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing)]
 
+mod keys;
 mod locks;
 mod on_a_server;
 mod results;

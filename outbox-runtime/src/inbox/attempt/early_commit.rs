@@ -117,7 +117,7 @@ impl Attempts {
             let keyed = KeyedMessage::new(item.handler, item.message, &open.key);
             let reservation = Reservation {
                 token: open.token,
-                ..keyed.reservation(None)
+                ..keyed.reservation(None, None)
             };
             let undo = store.undo_reservation(transaction.connection(), reservation, item.parked);
             // A commit stores all reservations or none.

@@ -12,11 +12,11 @@ use std::time::Duration;
 use time::OffsetDateTime;
 use tokio::time::{Instant, sleep};
 
-use crate::domain::Message;
+use crate::domain::{Content, Message};
 use crate::inbox::context::Context;
 use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::handlers::Handler;
-use crate::inbox::keys::{KeyedMessage, key_of_parked, reused_key};
+use crate::inbox::keys::{KeyedMessage, find_conflict, key_of_parked};
 use crate::inbox::running::is_listed;
 use crate::inbox::sharing::{HeldKey, KeysInUse};
 use crate::service::WriteTransaction;
@@ -94,7 +94,10 @@ pub(super) struct Row<'a> {
     key: Cow<'a, str>,
     /// The lane of a delivered message, which must not have parked ones.
     lane: Option<String>,
+    content: Option<Content>,
     pub(super) result: ReserveResult,
+    /// Whether it is known that the same message has the key.
+    is_redelivery: bool,
     pub(super) token: i64,
     /// What its handler gets instead of the item's message.
     pub(super) replacement: Option<Box<Message>>,
@@ -113,7 +116,9 @@ impl Row<'_> {
     fn reservation(&self) -> Reservation<'_> {
         Reservation {
             token: self.token,
-            ..self.keyed().reservation(self.lane.as_deref())
+            ..self
+                .keyed()
+                .reservation(self.lane.as_deref(), self.content.as_ref())
         }
     }
 
@@ -139,18 +144,14 @@ impl Row<'_> {
 pub(super) async fn reserve<'a>(
     context: &Context,
     items: &'a [Item<'a>],
-    mut taken_in: Option<WriteTransaction>,
+    taken_in: Option<WriteTransaction>,
     keys: Option<&'a KeysInUse>,
     expects_duplicates: &AtomicBool,
 ) -> Result<Option<Reserved<'a>>, Failure> {
     let mut rows = Vec::with_capacity(items.len());
     for item in items {
-        let key: Cow<'_, str> = match (item.parked.zip(taken_in.as_mut()), item.key) {
-            (Some(((_, taken), transaction)), _) => {
-                key_of_parked(context, transaction, item.handler, taken)
-                    .await?
-                    .into()
-            }
+        let key: Cow<'_, str> = match (item.parked, item.key) {
+            (Some((_, taken)), _) => key_of_parked(item.handler, taken)?.into(),
             (None, Some(key)) => key.into(),
             (None, None) => item.handler.key(item.message)?.into(),
         };
@@ -161,6 +162,8 @@ pub(super) async fn reserve<'a>(
                 None => None,
             },
             item,
+            content: KeyedMessage::new(item.handler, item.message, &key).content(),
+            is_redelivery: false,
             key,
             lane,
             result: ReserveResult::Duplicate,
@@ -178,10 +181,10 @@ pub(super) async fn reserve<'a>(
             }
             return Err(failure);
         }
-        for row in duplicates(&rows) {
-            row.keyed()
-                .report_collision(context, &mut transaction)
-                .await?;
+        if let Some(failure) = find_conflict(context, &mut transaction, doubtful(&rows)).await? {
+            // The failure is stored next, and needs the locks of this transaction.
+            transaction.rollback().await?;
+            return Err(failure);
         }
         return Ok(Some(Reserved {
             transaction,
@@ -220,13 +223,9 @@ pub(super) async fn reserve<'a>(
     };
     let are_duplicates = rows.iter().all(Row::is_duplicate);
     expects_duplicates.store(are_duplicates, Ordering::Relaxed);
-    for row in duplicates(&rows) {
-        let (keyed, transaction) = (row.keyed(), &mut open.transaction);
-        if keyed.is_key_reused(context, transaction).await? {
-            open.transaction.abandon();
-            return Err(reused_key());
-        }
-        keyed.report_collision(context, transaction).await?;
+    if let Some(failure) = find_conflict(context, &mut open.transaction, doubtful(&rows)).await? {
+        open.transaction.abandon();
+        return Err(failure);
     }
     if !are_duplicates {
         return Ok(Some(Reserved {
@@ -266,8 +265,10 @@ async fn insert(
     if let [row] = rows {
         // Reading an inbox row is cheaper than a failed insert.
         if reads_first
-            && let (true, sees_commits) = store.is_handled(connection, row.reservation()).await?
+            && let (Some(owner), sees_commits) =
+                store.handled_under(connection, row.reservation()).await?
         {
+            row.is_redelivery = owner == row.item.message.metadata.message_id.as_uuid();
             return Ok(sees_commits);
         }
         let result = store.reserve_key(connection, row.reservation()).await?;
@@ -285,6 +286,10 @@ async fn insert(
     Ok(false)
 }
 
-fn duplicates<'a>(rows: &'a [Row<'a>]) -> Vec<&'a Row<'a>> {
-    rows.iter().filter(|row| row.is_duplicate()).collect()
+/// The messages whose key another event may have.
+fn doubtful<'a>(rows: &'a [Row<'_>]) -> Vec<KeyedMessage<'a>> {
+    let rows = rows
+        .iter()
+        .filter(|row| row.is_duplicate() && !row.is_redelivery);
+    rows.map(Row::keyed).collect()
 }

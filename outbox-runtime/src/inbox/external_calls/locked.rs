@@ -13,12 +13,8 @@ use super::request::{CLAIMING, ClaimedCall, FailedRequest, PendingCall, STORING}
 use super::steps::ExternalCalls;
 use crate::handler::{CallRegistration, Lookup, OnUnknown};
 use crate::inbox::failure::Failure;
-use crate::inbox::keys::KeyedMessage;
 use crate::service::WriteTransaction;
-use crate::store::{
-    CallRow, CallState, DueLane, Error, Session, Signal, TakenMessage, first_call_key,
-    next_call_key,
-};
+use crate::store::{CallRow, CallState, DueLane, Error, Signal, TakenMessage, next_call_key};
 
 impl ExternalCalls {
     /// Links the message to its call, and claims the call. Returns `None` if no request is needed or allowed now.
@@ -35,7 +31,16 @@ impl ExternalCalls {
         let (connection, store) = (transaction.connection(), self.context.store());
         let claimed_at = Instant::now();
         let row = self.lock_call_of(connection, pending).await;
-        let mut row = row.map_err(Error::database(CLAIMING))?;
+        let mut row = match row.map_err(Error::database(CLAIMING))? {
+            Ok(row) => row,
+            Err(failure) => {
+                let parking = &self.attempts.parking;
+                let failed = parking.failed_retry(lane, taken, &failure).await;
+                let stored =
+                    parking.commit_failure(transaction, lane, taken, (&failure, &failed), None);
+                return stored.await.map(|_| None);
+            }
+        };
         let was_unknown = row.state == CallState::Unknown;
         let is_due = (was_unknown || row.state == CallState::NotSent) && row.lease.is_zero();
         let refusal = needs_operator(call, &row).filter(|_| is_due);
@@ -64,7 +69,7 @@ impl ExternalCalls {
             let parking = &self.attempts.parking;
             let failed = parking.failed_retry(lane, taken, &failure).await;
             parking
-                .commit_failure(transaction, lane, taken, (&failure, &failed), &row)
+                .commit_failure(transaction, lane, taken, (&failure, &failed), Some(&row))
                 .await?;
             return Ok(None);
         }
@@ -81,28 +86,6 @@ impl ExternalCalls {
             was_unknown,
             claimed_at,
         }))
-    }
-
-    /// Finds or adds the call of a message. A message keeps its call, even if a release changes names or keys.
-    async fn lock_call_of(
-        &self,
-        connection: &mut dyn Session,
-        pending: &PendingCall<'_>,
-    ) -> Result<CallRow, sqlx::Error> {
-        let (taken, store) = (pending.taken, self.context.store());
-        let keyed = KeyedMessage::new(pending.handler, &taken.message, &pending.idempotency_key);
-        let reservation = keyed.reservation(None);
-        let message_id = taken.message.metadata.message_id.as_uuid();
-        let key = first_call_key(&self.context.handlers.group, pending.call.name, message_id);
-        let id = match taken.call_id {
-            Some(id) => id,
-            None => {
-                store
-                    .add_call(connection, pending.call.name, reservation, key)
-                    .await?
-            }
-        };
-        store.lock_call(connection, id).await
     }
 
     /// Stores what the provider has answered, and makes the messages that wait for it due.
@@ -198,7 +181,7 @@ impl ExternalCalls {
             .await
             .map_err(Error::database(STORING))?;
         let failure = (&request.failure, &failed);
-        let stored = parking.commit_failure(transaction, lane, taken, failure, &row);
+        let stored = parking.commit_failure(transaction, lane, taken, failure, Some(&row));
         stored.await.map(drop)
     }
 

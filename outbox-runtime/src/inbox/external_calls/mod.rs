@@ -9,6 +9,7 @@
 //! | `direct.rs` | the direct way, which `pipeline/` starts |
 //! | `steps.rs` | the parked way, which `retry/` starts, and the steps from the claim on, which both ways share |
 //! | `new_calls.rs`, `locked.rs` | the statements of these steps: a shared one for first requests, and transactions for all cases |
+//! | `sender.rs` | finds the call of a message, and keeps other events with its key from getting its answer |
 //! | `handover.rs` | lets the next call have a slot while an answer is being stored |
 //! | `request.rs` | runs the user's function |
 //! | `claims.rs` | renews and releases claims |
@@ -25,6 +26,7 @@ mod locked;
 mod new_calls;
 mod rate;
 mod request;
+mod sender;
 mod steps;
 mod way;
 

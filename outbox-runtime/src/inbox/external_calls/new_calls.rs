@@ -14,7 +14,6 @@ use super::handover::Handover;
 use super::request::{ClaimedCall, PendingCall};
 use crate::inbox::combined_step::CombinedStep;
 use crate::inbox::context::Context;
-use crate::inbox::keys::KeyedMessage;
 use crate::service::{KeptConnection, Service};
 use crate::store::{
     CallRow, CallState, DueLane, Error, NewAnswer, NewCall, NewStep, first_call_key,
@@ -74,8 +73,8 @@ impl NewCalls {
             parked_id: pending.parked_id(),
             lane: lane.lane.clone(),
             event_type: handler.registration.event_type,
-            former_key: KeyedMessage::new(handler, &taken.message, &row.idempotency_key)
-                .former_key(),
+            content: pending.keyed().content(),
+            former_key: pending.keyed().former_key(),
             slot_of: handover.map(|one| one.call_id),
         };
         let (id, _, claimed_at) = self.step(NewStep::Claim(new.into())).await?;

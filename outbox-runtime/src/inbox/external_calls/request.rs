@@ -21,6 +21,7 @@ use crate::inbox::admission::Ticket;
 use crate::inbox::context::Context;
 use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::handlers::Handler;
+use crate::inbox::keys::KeyedMessage;
 use crate::service::LongRun;
 use crate::store::{CallRow, CallState, Error, TakenMessage};
 use crate::telemetry::metrics::CALL_DURATION;
@@ -58,6 +59,10 @@ impl PendingCall<'_> {
     /// `None` for a delivered message.
     pub(super) fn parked_id(&self) -> Option<i64> {
         Some(self.taken.id).filter(|&id| id != 0)
+    }
+
+    pub(super) fn keyed(&self) -> KeyedMessage<'_> {
+        KeyedMessage::new(self.handler, &self.taken.message, &self.idempotency_key)
     }
 
     /// Makes a request in a span, and records its result in the span, the log, the metrics and the circuit breaker.

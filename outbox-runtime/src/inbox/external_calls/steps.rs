@@ -98,14 +98,14 @@ impl ExternalCalls {
             }
             _ => return Ok(None),
         };
-        let (context, store) = (&self.context, self.context.store());
-        let idempotency_key = key_of_parked(context, transaction, handler, taken).await?;
+        let idempotency_key = key_of_parked(handler, taken)?;
         let keyed = KeyedMessage::new(handler, &taken.message, &idempotency_key);
-        let reservation = keyed.reservation(None);
-        let (is_handled, _) = store
-            .is_handled(transaction.connection(), reservation)
+        let (store, connection) = (self.context.store(), transaction.connection());
+        let (owner, _) = store
+            .handled_under(connection, keyed.reservation(None, None))
             .await?;
-        if is_handled {
+        if owner.is_some() {
+            // The attempt finds out whether it is a duplicate.
             return Ok(None);
         }
         let keyed = keyed.taken_from(&lane.lane, taken);

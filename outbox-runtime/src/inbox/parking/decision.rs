@@ -79,6 +79,7 @@ pub(super) fn verdict(
         cause if cause.leaves_lane() => None,
         FailureCause::Crash => None,
         FailureCause::AfterSuspects => Some(SUSPECT_DELAY),
+        FailureCause::BehindFirst => Some(backoff.delay(attempt)),
         _ => policy.retry_after(is_permanent, attempt, failing_for, backoff),
     };
     let was_tried = taken.is_some_and(|taken| taken.failed_release.is_some());

@@ -57,6 +57,8 @@ impl Parking {
         dead: Option<DeadLetter<'_>>,
     ) -> Result<bool, Error> {
         let (context, store) = (&self.context, self.context.store());
+        // The event that has the key has had its effect, or still can.
+        let dead = dead.filter(|dead| !dead.failure.cause.is_reused_key());
         let found = dead.and_then(|dead| {
             Some((
                 context
@@ -153,7 +155,9 @@ impl Parking {
         let Ok(key) = key else {
             return Ok(Err("the message has no idempotency key".to_owned()));
         };
-        let reservation = KeyedMessage::new(handler, dead.message, &key).reservation(None);
+        let keyed = KeyedMessage::new(handler, dead.message, &key);
+        let content = keyed.content();
+        let reservation = keyed.reservation(None, content.as_ref());
         if store
             .reserve_key(transaction.connection(), reservation)
             .await?

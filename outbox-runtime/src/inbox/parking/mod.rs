@@ -16,7 +16,7 @@ use super::context::Context;
 use super::failure::Failure;
 use super::handlers::Handler;
 use super::incidents::RecentCommits;
-use super::keys::KeyedMessage;
+use super::keys::{KeyedMessage, find_conflict};
 use crate::domain::Message;
 use crate::fault::Point;
 use crate::service::{WriteTransaction, fault_point, store_write};
@@ -198,10 +198,13 @@ impl Parking {
         let Some(keyed) = self.keyed(to_park) else {
             return Ok(parked);
         };
-        if !keyed.is_key_reused(context, transaction).await? {
-            keyed.report_collision(context, transaction).await?;
+        if find_conflict(context, transaction, vec![keyed])
+            .await?
+            .is_none()
+        {
             return Ok(parked);
         }
+        // Another event has its key, so its attempt makes it a dead letter.
         let key = keyed.own_key();
         let to_park = MessageToPark {
             idempotency_key: Some(&key),
@@ -297,17 +300,11 @@ impl Parking {
         lane: &DueLane,
         taken: &TakenMessage,
         (failure, failed): (&Failure, &FailedRetry),
-        call: &CallRow,
+        call: Option<&CallRow>,
     ) -> Result<StoredFailure, Error> {
         let stored = self.record_failure(&mut transaction, failed).await?;
-        self.finish_failure(
-            transaction,
-            stored,
-            (lane, taken),
-            (failure, failed),
-            Some(call),
-        )
-        .await
+        self.finish_failure(transaction, stored, (lane, taken), (failure, failed), call)
+            .await
     }
 
     pub(crate) async fn record_failure(

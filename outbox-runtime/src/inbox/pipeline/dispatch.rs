@@ -23,11 +23,10 @@ use crate::inbox::attempt::Attempts;
 use crate::inbox::external_calls::{Delivered, Direct, ExternalCalls};
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
-use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::Permit;
 use crate::inbox::parking::{AfterFailure, EarlierAttempts};
 use crate::inbox::sharing::{Checked, Sharing};
-use crate::store::{Error, MessageToPark, ParkReason, ParkResult};
+use crate::store::{MessageToPark, ParkReason, ParkResult};
 use crate::task::Runner;
 
 pub(super) struct Dispatch<'a> {
@@ -364,8 +363,6 @@ impl<'a> Dispatch<'a> {
             }
             Ok(ParkResult::AlreadyHandled | ParkResult::AlreadyParked) => {
                 counters.duplicate(to_park.consumer);
-                // A failed check must not keep a duplicate from being acknowledged.
-                let _ = Box::pin(self.report_repeated_key(to_park)).await;
             }
             Err(error) => {
                 let error = error_text::of_error(&error);
@@ -373,18 +370,5 @@ impl<'a> Dispatch<'a> {
             }
         }
         Outcome::Finished
-    }
-
-    /// A duplicate for an external call or a paused consumer never reaches an attempt, which would report it.
-    async fn report_repeated_key(&self, to_park: MessageToPark<'_>) -> Result<(), Error> {
-        let (context, message) = (&*self.attempts.context, to_park.message);
-        let handler = context.handlers.find(to_park.consumer, &message.metadata);
-        let keyed = handler.zip(to_park.idempotency_key);
-        let keyed = keyed.map(|(handler, key)| KeyedMessage::new(handler, message, key));
-        let Some(keyed) = keyed.filter(|keyed| keyed.lacks_tick_day()) else {
-            return Ok(());
-        };
-        let mut connection = context.service.connection().await?;
-        keyed.report_repeated_key(context, &mut *connection).await
     }
 }

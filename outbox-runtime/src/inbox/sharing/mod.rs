@@ -31,7 +31,7 @@ use super::handlers::Handler;
 use super::keys::KeyedMessage;
 use super::limits::AllSlots;
 use super::typed::TypedGroup;
-use crate::domain::{Message, Metadata};
+use crate::domain::{Content, Message, Metadata};
 use crate::lock::lock;
 use crate::service::{WriteTransaction, dead_connection};
 use crate::store::{Error, Reservation};
@@ -67,6 +67,7 @@ pub(crate) struct InboxRow {
     consumer: &'static str,
     pub(crate) key: String,
     former_key: Option<String>,
+    content: Option<Content>,
     lane: String,
     metadata: Metadata,
     /// The server process of its own transaction, if it has needed one.
@@ -109,9 +110,11 @@ impl Sharing {
     pub(crate) async fn check(&self, handler: Handler, message: &Message) -> Option<Checked<'_>> {
         let (consumer, key) = (handler.registration.consumer, handler.key(message).ok()?);
         let held = self.keys.hold_if_free(consumer, &key)?;
+        let keyed = KeyedMessage::new(handler, message, &key);
         let row = Arc::new(InboxRow {
             consumer,
-            former_key: KeyedMessage::new(handler, message, &key).former_key(),
+            former_key: keyed.former_key(),
+            content: keyed.content(),
             key,
             lane: message.metadata.lane(),
             metadata: message.metadata.clone(),
@@ -194,6 +197,7 @@ impl InboxRow {
             idempotency_key: key,
             lane: Some(&self.lane),
             metadata: &self.metadata,
+            content: self.content.as_ref().map(Content::as_str),
             token: 0,
         }
     }

@@ -68,6 +68,7 @@ pub(crate) fn awaited(handlers: &[Handler], message: &Message) -> Option<Awaited
     Some(AwaitedMessage {
         id: metadata.message_id.as_uuid(),
         key: handler.and_then(|handler| key_of_duplicates(handler, message)),
+        content: handler.and_then(|handler| handler.registration.deciding_content(message)),
     })
 }
 

@@ -79,7 +79,7 @@ statements! {
     testing_retries_due
     // workflows/sql/
     call_add call_answers call_end call_find call_list call_lock call_messages call_note call_parked call_renew
-    call_update call_wait call_wake
+    call_sender call_transfer call_unlink call_update call_wait call_wake
     parked_calls recurring_advance recurring_calendar recurring_due recurring_expire recurring_foreign recurring_list
     recurring_lock recurring_next recurring_overdue recurring_put recurring_raise recurring_remove recurring_renew
     recurring_unmark request_read request_reserve saga_add saga_count saga_due saga_find saga_history saga_hold

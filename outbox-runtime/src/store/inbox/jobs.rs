@@ -48,7 +48,8 @@ impl Store {
         jobs: &[(&str, &AwaitedMessage)],
     ) -> SqlResult<Vec<JobRow>> {
         let query = self.sql.job_states.query().uncached();
-        query.bind(AwaitedMessage::rows(jobs)).all(connection).await
+        let jobs = self.awaited_rows(connection, jobs).await?;
+        query.bind(jobs).all(connection).await
     }
 
     /// Those of the events that wait in the outbox, each with the time until it is due if it is scheduled.

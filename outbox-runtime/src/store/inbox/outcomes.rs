@@ -1,8 +1,11 @@
 //! Reads whether consumers have finished with messages.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
+use crate::domain::Content;
 use crate::store::{Session, SqlResult, Store, Value};
 
 /// The result of [`Outbox::wait_until_handled`](crate::Outbox::wait_until_handled). None of them undoes the commit.
@@ -26,37 +29,75 @@ pub enum WaitOutcome {
 pub(crate) struct AwaitedMessage {
     /// Finds the inbox row even if the worker's release builds another key.
     pub(crate) id: Uuid,
-    /// The idempotency key, if the row of another message makes this one a duplicate.
+    /// The idempotency key, if the row of another message can make this one a duplicate.
     pub(crate) key: Option<String>,
+    /// The content that such a message must have.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) content: Option<Content>,
 }
 
 impl AwaitedMessage {
-    /// The argument of a statement, from pairs of a consumer's stored name and a message.
-    pub(super) fn rows<'a>(messages: &[(&'a str, &'a Self)]) -> Value<'a> {
-        let (mut consumers, mut ids, mut keys) = (Vec::new(), Vec::new(), Vec::new());
-        for &(consumer, message) in messages {
-            consumers.push(consumer);
-            ids.push(message.id);
-            // A deserialized key with NUL would fail the statement for all messages.
-            keys.push(message.key.as_deref().filter(|key| !key.contains('\0')));
-        }
-        Value::Rows(vec![
-            ("consumer", Value::texts(consumers)),
-            ("id", Value::Uuids(ids)),
-            ("key", Value::texts(keys)),
-        ])
+    /// A deserialized key with NUL would fail the statement for all messages.
+    fn key(&self) -> Option<&str> {
+        self.key.as_deref().filter(|key| !key.contains('\0'))
+    }
+
+    /// If its content counts: its key, and the one that it gets if another event has that.
+    fn keys(&self) -> impl Iterator<Item = String> {
+        let both = self.key().zip(self.content.as_ref()).into_iter();
+        both.flat_map(|(key, content)| [key.to_owned(), content.own_key(key)])
     }
 }
 
 impl Store {
-    /// Returns the outcome for each stored name of a consumer and message, with one statement.
+    /// The argument of a statement, from pairs of a consumer's stored name and a message. A message with a content is replaced
+    /// by the handled one that it duplicates, which takes one statement for each consumer.
+    pub(super) async fn awaited_rows<'a>(
+        &self,
+        connection: &mut dyn Session,
+        messages: &[(&'a str, &'a AwaitedMessage)],
+    ) -> SqlResult<Value<'a>> {
+        let mut compared = BTreeMap::<_, Vec<_>>::new();
+        for (consumer, message) in messages.iter().filter(|one| one.1.content.is_some()) {
+            compared
+                .entry(*consumer)
+                .or_default()
+                .extend(message.keys());
+        }
+        let mut owners = BTreeMap::new();
+        for (consumer, keys) in compared {
+            let found = self.key_owners(connection, consumer, &keys).await?;
+            owners.extend(
+                found
+                    .into_iter()
+                    .map(|one| ((consumer, one.key.clone()), one)),
+            );
+        }
+        let ids = messages.iter().map(|&(consumer, message)| {
+            let mut found = message
+                .keys()
+                .filter_map(|key| owners.get(&(consumer, key)));
+            let first = found.find(|owner| owner.has_content(message.content.as_ref()));
+            first.map_or(message.id, |owner| owner.message_id)
+        });
+        let keys = messages
+            .iter()
+            .map(|one| one.1.key().filter(|_| one.1.content.is_none()));
+        Ok(Value::Rows(vec![
+            ("consumer", Value::texts(messages.iter().map(|one| one.0))),
+            ("id", Value::Uuids(ids.collect())),
+            ("key", Value::texts(keys)),
+        ]))
+    }
+
+    /// Returns the outcome for each stored name of a consumer and message.
     pub(crate) async fn outcomes(
         &self,
         connection: &mut dyn Session,
         messages: &[(&str, &AwaitedMessage)],
     ) -> SqlResult<Vec<WaitOutcome>> {
         let query = self.sql.inbox_outcomes.query();
-        let query = query.bind(AwaitedMessage::rows(messages));
+        let query = query.bind(self.awaited_rows(connection, messages).await?);
         let rows: Vec<(bool, bool)> = query.all(connection).await?;
         let rows = rows
             .into_iter()

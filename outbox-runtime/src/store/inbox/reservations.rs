@@ -4,7 +4,8 @@ use std::time::Duration;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use crate::domain::Metadata;
+use crate::domain::{Content, Metadata};
+use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::{
     Dialect, Error, Session, SqlResult, Store, TakenMessage, TypedStore, delay_millis,
 };
@@ -21,6 +22,8 @@ pub struct Reservation<'a> {
     pub lane: Option<&'a str>,
     /// The metadata of the message.
     pub metadata: &'a Metadata,
+    /// The fingerprint of its event, if another message can have its key.
+    pub content: Option<&'a str>,
     /// Tells the row of this attempt from that of another one, for [`InboxStore::undo_reservation`].
     pub token: i64,
 }
@@ -39,6 +42,34 @@ pub enum ReserveResult {
     /// An earlier message of its lane is parked. No row was written. A cancelled or discarded message can have this
     /// result too, and parking then skips it.
     LaneParked,
+}
+
+/// The message that has a key in the inbox.
+pub(crate) struct KeyOwner {
+    pub(crate) key: String,
+    pub(crate) message_id: Uuid,
+    pub(crate) event_type: String,
+    /// `None` if the previous release has stored the key.
+    pub(crate) content: Option<Content>,
+}
+
+impl KeyOwner {
+    /// Whether an event with this content is its duplicate. An unknown content counts as equal.
+    pub(crate) fn has_content(&self, content: Option<&Content>) -> bool {
+        let both = self.content.as_ref().zip(content);
+        both.is_none_or(|(own, other)| !own.differs_from(other))
+    }
+}
+
+impl FromRow for KeyOwner {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            key: row.read()?,
+            message_id: row.read()?,
+            event_type: row.read()?,
+            content: row.read::<Option<String>>()?.map(Content),
+        })
+    }
 }
 
 /// A change of `inbox_attempt`, which shows after a crash which messages were running.
@@ -108,13 +139,13 @@ pub trait InboxStore: Dialect {
 
 /// The inbox.
 impl Store {
-    /// Returns whether a committed transaction has handled the message, and whether the next
-    /// statement of this transaction will see newer commits. Does not write or wait.
-    pub(crate) async fn is_handled(
+    /// Returns the message for which a committed transaction has stored the key, and whether the next statement of this
+    /// transaction will see newer commits. A cancelled or discarded message gets its own id. Does not write or wait.
+    pub(crate) async fn handled_under(
         &self,
         connection: &mut dyn Session,
         reservation: Reservation<'_>,
-    ) -> Result<(bool, bool), Error> {
+    ) -> Result<(Option<Uuid>, bool), Error> {
         let query = self
             .sql
             .inbox_done
@@ -128,28 +159,25 @@ impl Store {
             .map_err(Error::database(RESERVING))
     }
 
-    /// Whether another message was handled under the key of a reservation, and this one was not handled.
-    pub(crate) async fn is_key_reused(
+    /// Whether a consumer has handled a message under any key, or its duplicate under `own_key`.
+    pub(crate) async fn has_own_row(
         &self,
         connection: &mut dyn Session,
-        reservation: Reservation<'_>,
+        consumer: &str,
+        own_key: &str,
+        message_id: Uuid,
     ) -> SqlResult<bool> {
-        let query = self
-            .sql
-            .inbox_key_use
-            .bind(reservation.consumer)
-            .bind(reservation.idempotency_key)
-            .bind(reservation.metadata.message_id.as_uuid());
-        query.one(connection).await
+        let query = self.sql.inbox_key_use.bind(consumer).bind(own_key);
+        query.bind(message_id).one(connection).await
     }
 
-    /// Returns those of the keys that are in the inbox, each with the id and the event type of its message.
+    /// Returns those of the keys that are in the inbox.
     pub(crate) async fn key_owners(
         &self,
         connection: &mut dyn Session,
         consumer: &str,
         keys: &[String],
-    ) -> SqlResult<Vec<(String, Uuid, String)>> {
+    ) -> SqlResult<Vec<KeyOwner>> {
         let query = self.sql.inbox_key_owner.bind(consumer).bind(keys);
         query.all(connection).await
     }

@@ -25,6 +25,7 @@ impl InboxStore for MySql {
             reservation.lane.into(),
             reservation.token.into(),
             reservation.metadata.republish_run().into(),
+            reservation.content.into(),
         ];
         insert(connection, &store.own.inbox_reserve, &values).await
     }
@@ -40,6 +41,7 @@ impl InboxStore for MySql {
             let all = || reservations.iter();
             let rows = Value::Rows(vec![
                 ("key", Value::texts(all().map(|one| one.idempotency_key))),
+                ("content", Value::texts(all().map(|one| one.content))),
                 ("token", Value::integers(all().map(|one| one.token))),
                 (
                     "message_id",

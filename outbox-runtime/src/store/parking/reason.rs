@@ -101,8 +101,12 @@ stored_names! {
         Crash = "crash",
         /// The call is suspected of a crash, and other suspects come first. Nothing was sent, so no limit of attempts ends it.
         AfterSuspects = "after_suspects",
-        /// Another message was handled under its key. `parked_take.sql` reads it.
+        /// An event with other content has its key. `parked_take.sql` reads it, and the next one.
         ReusedKey = "reused_key",
+        /// Another message has its key, which is built from the sequence.
+        ReusedSequence = "reused_sequence",
+        /// Its handler has `shared_key`, and the call of the first event is not finished. No limit of attempts ends this wait.
+        BehindFirst = "behind_first",
         /// It is part of a replay, and waits for the operator's decision.
         Replay = "replay",
         /// No consumer handles its event type.
@@ -128,6 +132,10 @@ impl FailureCode {
         )
     }
 
+    pub(crate) const fn is_reused_key(self) -> bool {
+        matches!(self, Self::ReusedKey | Self::ReusedSequence)
+    }
+
     /// Whether the message keeps its place in the lane, whatever the retry policy.
     pub(crate) const fn keeps_lane(self) -> bool {
         matches!(self, Self::Early | Self::UnreadableSaga)
@@ -135,7 +143,7 @@ impl FailureCode {
 
     /// Whether the message is a dead letter that delays no other message, whatever the retry policy.
     pub(crate) const fn leaves_lane(self) -> bool {
-        matches!(self, Self::Ended)
+        matches!(self, Self::Ended | Self::ReusedKey)
     }
 
     /// The reason of a message that is parked because of this failure.

@@ -25,6 +25,7 @@ impl InboxStore for Postgres {
                 .bind(reservation.metadata.event_type.as_str())
                 .bind(reservation.lane)
                 .bind(reservation.metadata.republish_run())
+                .bind(reservation.content)
                 .fetch_optional(&mut *connection)
                 .await
                 .map_err(Error::database(RESERVING))?;
@@ -88,6 +89,7 @@ impl InboxStore for Postgres {
                     .bind(Vec::from_iter(
                         all().map(|one| one.metadata.republish_run()),
                     ))
+                    .bind(Vec::from_iter(all().map(|one| one.content)))
                     .fetch_one(&mut *connection)
                     .await
                     .map_err(Error::database(RESERVING))?;

@@ -4,6 +4,7 @@ use uuid::Uuid;
 
 use super::relay::{read_columns, read_message};
 use super::restore::require;
+use crate::domain::Content;
 use crate::domain::Shard;
 use crate::store::driver::millis::delay_millis;
 use crate::store::driver::row::decode;
@@ -199,7 +200,10 @@ impl ParkingStore for Postgres {
             .bind(Value::texts(rows().map(|row| &*row.consumer)))
             .bind(Value::texts(calls().map(|one| &*one.lane)))
             .bind(Value::texts(calls().map(|one| one.event_type)))
-            .bind(Value::integers(calls().map(|one| one.slot_of)));
+            .bind(Value::integers(calls().map(|one| one.slot_of)))
+            .bind(Value::texts(
+                calls().map(|one| one.content.as_ref().map(Content::as_str)),
+            ));
         query.all(connection).await
     }
 

@@ -16,6 +16,7 @@ impl InboxStore for Sqlite {
             .bind(reservation.metadata.event_type.as_str())
             .bind(reservation.lane)
             .bind(reservation.metadata.republish_run())
+            .bind(reservation.content)
             .execute(&mut *connection)
             .await
             .map_err(Error::database(RESERVING))?;

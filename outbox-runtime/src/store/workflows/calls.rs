@@ -3,6 +3,7 @@ use std::time::Duration;
 use sha2::{Digest, Sha256};
 use uuid::{Builder, Uuid};
 
+use crate::domain::Content;
 use crate::error::error_text::Reason;
 use crate::store::driver::millis::{delay_millis, from_millis};
 use crate::store::driver::row::{FromRow, RowReader};
@@ -72,6 +73,14 @@ pub(crate) struct CallRow {
     pub last_cause: Option<String>,
 }
 
+/// The message for which a call is made, as another one with its key sees it.
+pub(crate) struct CallSender {
+    pub(crate) content: Option<Content>,
+    /// Whether a message other than the one that asks still tries the call.
+    pub(crate) is_trying: bool,
+    pub(crate) is_discarded: bool,
+}
+
 /// The provider's key of a call. It is derived, so that the call has the same key after the database has lost it.
 pub(crate) fn first_call_key(group: &str, call: &str, message_id: Uuid) -> Uuid {
     hashed(&[group.as_bytes(), call.as_bytes(), message_id.as_bytes()])
@@ -130,7 +139,8 @@ impl Store {
             .bind(reservation.idempotency_key)
             .bind(message_id)
             .bind(&reservation.metadata.event_type)
-            .bind(key);
+            .bind(key)
+            .bind(reservation.content);
         if let Some(id) = add.optional(connection).await? {
             return Ok(id);
         }
@@ -152,6 +162,36 @@ impl Store {
     ) -> SqlResult<CallRow> {
         let query = self.sql.call_lock.bind(id);
         query.one(connection).await
+    }
+
+    pub(crate) async fn call_sender(
+        &self,
+        connection: &mut dyn Session,
+        call: i64,
+        asking: &TakenMessage,
+    ) -> SqlResult<CallSender> {
+        let query = self.sql.call_sender.bind(call).bind(asking.id);
+        let (content, is_trying, is_discarded): (Option<String>, _, _) =
+            query.one(connection).await?;
+        Ok(CallSender {
+            content: content.map(Content),
+            is_trying,
+            is_discarded,
+        })
+    }
+
+    /// Makes a locked call that has had no effect the call of another message, with this key for the provider.
+    pub(crate) async fn transfer_call(
+        &self,
+        connection: &mut dyn Session,
+        call: i64,
+        to: Reservation<'_>,
+        key: Uuid,
+    ) -> SqlResult<()> {
+        self.sql.call_unlink.bind(call).run(connection).await?;
+        let query = self.sql.call_transfer.bind(call).bind(to.consumer);
+        let query = query.bind(to.metadata.message_id.as_uuid());
+        query.bind(key).bind(to.content).run(connection).await
     }
 
     /// Writes state, key, attempts, lease, last cause and answer of a locked call.

@@ -3,6 +3,7 @@
 
 use uuid::Uuid;
 
+use crate::domain::Content;
 use crate::store::CallRow;
 
 /// What one message needs from the statement.
@@ -19,6 +20,7 @@ pub struct NewCall {
     pub(crate) parked_id: Option<i64>,
     pub(crate) lane: String,
     pub(crate) event_type: &'static str,
+    pub(crate) content: Option<Content>,
     /// The key under which another release may have handled the message.
     pub(crate) former_key: Option<String>,
     /// The call whose slot it has taken over. It is claimed only if the answer of that call is stored.

@@ -73,6 +73,9 @@ async fn a_duplicate_has_the_state_of_the_owner_of_its_key<DB: TestDatabase>(fix
     eventually!(state(outbox, &first).await == JobState::Done);
     let second = enqueue(outbox, "job.keyed", ("b", 1), Step::Succeed).await;
     assert_eq!(state(outbox, &second).await, JobState::Done);
+    let other = enqueue(outbox, "job.keyed", ("d", 1), Step::Fail).await;
+    assert_ne!(state(outbox, &other).await, JobState::Done);
+    eventually!(state(outbox, &other).await == JobState::Failed);
     let dead = enqueue(outbox, "job.keyed", ("c", 2), Step::Reject).await;
     eventually!(state(outbox, &dead).await == JobState::Failed);
     assert_eq!(jobs.started(), [1, 2]);

@@ -31,6 +31,11 @@ const UPGRADE_STEPS: &[[&str; 3]] = &[
         concat!("=", env!("CARGO_PKG_VERSION")),
     ],
     [
+        "examples/shadow-mode/src/billing.rs",
+        r#"key = "{event.event_id}")"#,
+        r#"key = "{event.event_id}", shared_key)"#,
+    ],
+    [
         "book/listings/Cargo.toml",
         r#"["sqlite", "postgres", "testing"]"#,
         r#"["sqlx-sqlite", "sqlx-postgres", "testing"]"#,

@@ -10,7 +10,7 @@ use super::database::{Database, ServiceError};
 use super::progress::DeliveryProgress;
 use crate::domain::{MessageId, Shard};
 use crate::handler::HandlerRegistration;
-use crate::store::{CallState, FlowEvent, ParkedMessage, Receipt, Reservation, Subscription};
+use crate::store::{CallState, FlowEvent, ParkedMessage, Receipt, Subscription};
 
 /// Whether an event has left the outbox.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -212,7 +212,7 @@ impl<'a> Inbox<'a> {
         Ok(deliveries)
     }
 
-    /// Whether the inbox has the event's key; `None` if this program can't compute it.
+    /// Whether the inbox has the key of the event or of its duplicate; `None` if this program can't compute it.
     async fn has_key(
         &self,
         consumer: &str,
@@ -235,18 +235,18 @@ impl<'a> Inbox<'a> {
         let handler = handlers.iter().find(|handler| handler.accepts(version));
         let key_of = AssertUnwindSafe(|| handler?.key_of(&message, tenants).ok());
         let key = catch_unwind(key_of).ok().flatten();
-        let Some(idempotency_key) = key.as_deref() else {
+        let (Some(handler), Some(key)) = (handler, key) else {
             return Ok(None);
         };
-        let reservation = Reservation {
-            consumer,
-            idempotency_key,
-            lane: None,
-            metadata,
-            token: 0,
-        };
-        let is_handled = self.database.read(|reader| reader.is_handled(reservation));
-        is_handled.await.map(Some)
+        let owner = self
+            .database
+            .read(|reader| reader.key_owner(consumer, key.clone()));
+        let own = handler.deciding_content(&message);
+        Ok(Some(
+            owner
+                .await?
+                .is_some_and(|owner| owner.has_content(own.as_ref())),
+        ))
     }
 
     fn receipts_of(&self, id: MessageId) -> impl Iterator<Item = &Receipt> {

@@ -1,41 +1,22 @@
--- $1 consumer, $2 idempotency key, $3 message id, $4 the run that has republished it. A cancelled or discarded message
--- counts as handled.
+-- $1 consumer, $2 idempotency key, $3 message id, $4 the run that has republished it. Returns that id if the message was
+-- cancelled or discarded, and otherwise the id of the message that has the key. Also returns whether later statements of
+-- this transaction see new commits. On PostgreSQL, they don't above READ COMMITTED.
 
--- on postgres
--- Returns whether the message was handled, and whether later statements of this transaction see new commits. Above READ
--- COMMITTED, they don't.
+-- on postgres, sqlite, mysql
 SELECT
-    EXISTS (SELECT FROM inbox_message WHERE consumer = $1 AND idempotency_key = $2)
-        OR EXISTS (SELECT FROM inbox_cancellation WHERE message_id = $3 AND consumer = $1)
-        OR EXISTS (
-            SELECT FROM outbox_parked_message
-            WHERE message_id = $3 AND lane IS NULL AND consumer || '' IN ($1, '', '@relay')
-                AND ($4::text IS NULL OR strpos(headers, $4) > 0)
+    coalesce(
+        (SELECT message_id FROM inbox_cancellation WHERE message_id = $3 AND consumer = $1),
+        (
+            SELECT message_id FROM outbox_parked_message -- only postgres, sqlite
+            SELECT message_id FROM outbox_parked_message FORCE INDEX (outbox_parked_message_id) -- only mysql
+            WHERE message_id = $3 AND lane IS NULL
+                AND consumer || '' IN ($1, '', '@relay') -- only postgres, sqlite
+                AND consumer IN (?1, '', '@relay') -- only mysql
+                AND ($4::text IS NULL OR strpos(headers, $4) > 0) -- only postgres
+                AND (?4 IS NULL OR instr(headers, ?4) > 0) -- only sqlite, mysql
+            LIMIT 1
         ),
-    current_setting('transaction_isolation') IN ('read committed', 'read uncommitted')
-
--- on sqlite
--- Returns whether the message was handled, and that later statements of this transaction miss no commit: other
--- transactions can't write at the same time.
-SELECT
-    EXISTS (SELECT 1 FROM inbox_message WHERE consumer = ?1 AND idempotency_key = ?2)
-        OR EXISTS (SELECT 1 FROM inbox_cancellation WHERE message_id = ?3 AND consumer = ?1)
-        OR EXISTS (
-            SELECT 1 FROM outbox_parked_message
-            WHERE message_id = ?3 AND lane IS NULL AND consumer || '' IN (?1, '', '@relay')
-                AND (?4 IS NULL OR instr(headers, ?4) > 0)
-        ),
-    true
-
--- on mysql
--- Returns whether the message was handled, and that later statements of this transaction miss no commit: it has the
--- level READ COMMITTED.
-SELECT
-    EXISTS (SELECT 1 FROM inbox_message WHERE consumer = ?1 AND idempotency_key = ?2)
-        OR EXISTS (SELECT 1 FROM inbox_cancellation WHERE message_id = ?3 AND consumer = ?1)
-        OR EXISTS (
-            SELECT 1 FROM outbox_parked_message FORCE INDEX (outbox_parked_message_id)
-            WHERE message_id = ?3 AND lane IS NULL AND consumer IN (?1, '', '@relay')
-                AND (?4 IS NULL OR instr(headers, ?4) > 0)
-        ),
-    true
+        (SELECT message_id FROM inbox_message WHERE consumer = $1 AND idempotency_key = $2)
+    ),
+    current_setting('transaction_isolation') IN ('read committed', 'read uncommitted') -- only postgres
+    true -- only sqlite, mysql

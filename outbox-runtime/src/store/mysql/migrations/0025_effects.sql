@@ -3,6 +3,8 @@
 --   outbox_parked_message.reason     why the message was parked
 --   outbox_parked_attempt.code       the kind of the failure
 --   outbox_parked_attempt.replay_id  the replay that holds the message
+--   inbox_message.content            the fingerprint of the event, if another message can have its key
+--   inbox_call.content               the same for the event that is sent
 
 -- While a statement waits for its lock, as during a backup, all consumers wait too. `migrate` sets a shorter limit.
 SET @outbox_lock_wait = @@lock_wait_timeout, lock_wait_timeout = least(@@lock_wait_timeout, 5);
@@ -19,6 +21,20 @@ EXECUTE add_columns;
 SET @outbox_statement = (
     SELECT coalesce((SELECT code FROM (SELECT 1) AS one LEFT JOIN outbox_parked_attempt ON false), 'DO 0')
     FROM (SELECT 'ALTER TABLE {outbox_parked_attempt} ADD code VARCHAR(32), ADD replay_id VARCHAR(32)' AS code) AS missing
+);
+PREPARE add_columns FROM @outbox_statement;
+EXECUTE add_columns;
+
+SET @outbox_statement = (
+    SELECT coalesce((SELECT content FROM (SELECT 1) AS one LEFT JOIN inbox_message ON false), 'DO 0')
+    FROM (SELECT 'ALTER TABLE {inbox_message} ADD content TEXT' AS content) AS missing
+);
+PREPARE add_columns FROM @outbox_statement;
+EXECUTE add_columns;
+
+SET @outbox_statement = (
+    SELECT coalesce((SELECT content FROM (SELECT 1) AS one LEFT JOIN inbox_call ON false), 'DO 0')
+    FROM (SELECT 'ALTER TABLE {inbox_call} ADD content TEXT' AS content) AS missing
 );
 PREPARE add_columns FROM @outbox_statement;
 EXECUTE add_columns;

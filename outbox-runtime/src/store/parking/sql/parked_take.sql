@@ -47,7 +47,7 @@ SELECT
         FROM outbox_parked_attempt AS attempt
         JOIN outbox_operator_note AS note ON note.message_id = taken.message_id AND note.noted_at >= attempt.failed_at
         WHERE attempt.parked_id = taken.id
-            AND attempt.code = 'reused_key'
+            AND attempt.code IN ('reused_key', 'reused_sequence')
             AND note.parked_id = taken.id
             AND note.action = 'requeue'
     ),
@@ -69,7 +69,7 @@ SELECT
         FROM outbox_parked_attempt AS attempt
         JOIN outbox_operator_note AS note ON note.message_id = parked.message_id AND note.noted_at >= attempt.failed_at
         WHERE attempt.parked_id = parked.id
-            AND attempt.code = 'reused_key'
+            AND attempt.code IN ('reused_key', 'reused_sequence')
             AND note.parked_id = parked.id
             AND note.action = 'requeue'
     ),
@@ -103,7 +103,7 @@ SELECT
         FROM outbox_parked_attempt AS attempt
         JOIN outbox_operator_note AS note ON note.message_id = parked.message_id AND note.noted_at >= attempt.failed_at
         WHERE attempt.parked_id = parked.id
-            AND attempt.code = 'reused_key'
+            AND attempt.code IN ('reused_key', 'reused_sequence')
             AND note.parked_id = parked.id
             AND note.action = 'requeue'
     ),

@@ -3,6 +3,8 @@
 --   outbox_parked_message.reason     why the message was parked
 --   outbox_parked_attempt.code       the kind of the failure
 --   outbox_parked_attempt.replay_id  the replay that holds the message
+--   inbox_message.content            the fingerprint of the event, if another message can have its key
+--   inbox_call.content               the same for the event that is sent
 
 -- While a statement waits for its lock, as during a backup, all consumers wait too. `migrate` sets its own limit.
 SELECT set_config('lock_timeout', '5s', true) WHERE current_setting('lock_timeout') = '0';
@@ -10,6 +12,10 @@ SELECT set_config('lock_timeout', '5s', true) WHERE current_setting('lock_timeou
 ALTER TABLE outbox_parked_message ADD COLUMN IF NOT EXISTS reason text;
 
 ALTER TABLE outbox_parked_attempt ADD COLUMN IF NOT EXISTS code text, ADD COLUMN IF NOT EXISTS replay_id text;
+
+ALTER TABLE inbox_message ADD COLUMN IF NOT EXISTS content text;
+
+ALTER TABLE inbox_call ADD COLUMN IF NOT EXISTS content text;
 
 -- The view gets the column `reason`.
 CREATE OR REPLACE VIEW outbox_parked AS

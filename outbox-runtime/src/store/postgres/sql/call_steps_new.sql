@@ -22,7 +22,7 @@ WITH answers AS MATERIALIZED (
 locked AS MATERIALIZED (
     SELECT
         given.id, given.answer, given.place, given.parked_id, made.consumer, made.idempotency_key, made.message_id,
-        made.event_type, lane.consumer AS lane_consumer, lane.lane,
+        made.event_type, made.content, lane.consumer AS lane_consumer, lane.lane,
         given.finishes AND given.messages[1] IS NOT DISTINCT FROM given.parked_id AS finishes
     FROM answers AS given
     CROSS JOIN LATERAL (SELECT * FROM inbox_call WHERE id = given.id FOR NO KEY UPDATE SKIP LOCKED) AS made
@@ -52,8 +52,9 @@ woken AS (
     WHERE lane.consumer = locked.lane_consumer AND lane.lane = locked.lane
 ),
 handled AS (
-    INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type)
-    SELECT consumer, idempotency_key, message_id, event_type FROM locked WHERE finishes ORDER BY consumer, idempotency_key
+    INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type, content)
+    SELECT consumer, idempotency_key, message_id, event_type, content FROM locked WHERE finishes
+    ORDER BY consumer, idempotency_key
     ON CONFLICT DO NOTHING
     RETURNING consumer, idempotency_key, message_id
 ),
@@ -66,8 +67,8 @@ removed AS (
 ),
 -- Arrays with one element for each claim: $7 its place, $8 the id of its message if that is parked, $9 the message id, $10
 -- the call's name, $11 the idempotency key, $12 the former key, $13 the key for the provider, $14 the lease in
--- milliseconds, $15 the consumer, $16 the lane, $17 the event type, $18 the call whose slot it has taken over. This half
--- does the work of `call_add.sql`, `call_update.sql` and `call_wait.sql`. It leaves out a message that is handled or whose
+-- milliseconds, $15 the consumer, $16 the lane, $17 the event type, $18 the call whose slot it has taken over, $19 the
+-- content. This half does the work of `call_add.sql`, `call_update.sql` and `call_wait.sql`. It leaves out a message that is handled or whose
 -- call exists, a parked one that is locked or changed, a delivered one that would pass a parked one, and one whose slot
 -- still has a call without a stored answer.
 claims AS MATERIALIZED (
@@ -76,8 +77,8 @@ claims AS MATERIALIZED (
     FROM unnest(
         (SELECT $7::bigint[]), (SELECT $8::bigint[]), (SELECT $9::uuid[]), (SELECT $10::text[]), (SELECT $11::text[]),
         (SELECT $12::text[]), (SELECT $13::uuid[]), (SELECT $14::bigint[]), (SELECT $15::text[]), (SELECT $16::text[]),
-        (SELECT $17::text[]), (SELECT $18::bigint[])
-    ) AS given (place, id, message_id, name, key, former_key, call_key, lease, consumer, lane, event_type, slot_of)
+        (SELECT $17::text[]), (SELECT $18::bigint[]), (SELECT $19::text[])
+    ) AS given (place, id, message_id, name, key, former_key, call_key, lease, consumer, lane, event_type, slot_of, content)
     LIMIT (SELECT cardinality($7::bigint[]))
 ),
 due AS MATERIALIZED (
@@ -116,11 +117,12 @@ due AS MATERIALIZED (
 ),
 added AS (
     INSERT INTO inbox_call (
-        name, consumer, idempotency_key, message_id, event_type, call_key, state, attempts, first_sent_at, lease_until
+        name, consumer, idempotency_key, message_id, event_type, call_key, state, attempts, first_sent_at, lease_until,
+        content
     )
     SELECT
         name, consumer, key, message_id, event_type, call_key, 'running', 1, clock_timestamp(),
-        clock_timestamp() + lease * interval '1 millisecond'
+        clock_timestamp() + lease * interval '1 millisecond', content
     FROM due
     ORDER BY name, key, place
     ON CONFLICT DO NOTHING

@@ -3,11 +3,17 @@
 --   outbox_parked_message.reason     why the message was parked
 --   outbox_parked_attempt.code       the kind of the failure
 --   outbox_parked_attempt.replay_id  the replay that holds the message
+--   inbox_message.content            the fingerprint of the event, if another message can have its key
+--   inbox_call.content               the same for the event that is sent
 
 ALTER TABLE outbox_parked_message ADD COLUMN reason TEXT;
 
 ALTER TABLE outbox_parked_attempt ADD COLUMN code TEXT;
 ALTER TABLE outbox_parked_attempt ADD COLUMN replay_id TEXT;
+
+ALTER TABLE inbox_message ADD COLUMN content TEXT;
+
+ALTER TABLE inbox_call ADD COLUMN content TEXT;
 
 -- The view gets the column `reason`.
 DROP VIEW outbox_parked;

@@ -105,8 +105,10 @@ pub(crate) type ReaderRow = (ReaderName, bool, i64, Option<i64>);
 
 impl Store {
     /// Whether a `DatabaseBroker` has ever read this outbox. Until then, a role needs no privileges on the subscriptions.
+    ///
+    /// On MySQL, it needs one on `outbox_start`. A caller must not ignore that error if a reader could lose events.
     pub(crate) async fn has_subscriptions(&self, connection: &mut dyn Session) -> SqlResult<bool> {
-        unless_denied(self.sql.subscription_used.query().one(connection).await)
+        self.sql.subscription_used.query().one(connection).await
     }
 
     /// Stores where new groups start, unless that is known. Returns `false` if parked events of the relay prevent it.
@@ -286,11 +288,12 @@ impl Store {
         can_be_group: bool,
     ) -> SqlResult<bool> {
         let query = self.sql.subscription_forget.bind(name).bind(can_be_group);
-        Ok(self.has_subscriptions(connection).await? && query.count_changes(connection).await? > 0)
+        let has_readers = unless_denied(self.has_subscriptions(connection).await)?;
+        Ok(has_readers && query.count_changes(connection).await? > 0)
     }
 
     pub(crate) async fn readers(&self, connection: &mut dyn Session) -> SqlResult<Vec<ReaderRow>> {
-        match self.has_subscriptions(connection).await? {
+        match unless_denied(self.has_subscriptions(connection).await)? {
             true => self.sql.subscription_list.query().all(connection).await,
             false => Ok(Vec::new()),
         }
@@ -310,7 +313,7 @@ impl Store {
         &self,
         connection: &mut dyn Session,
     ) -> SqlResult<Vec<(ReaderName, ShardState)>> {
-        match self.has_subscriptions(connection).await? {
+        match unless_denied(self.has_subscriptions(connection).await)? {
             true => self.sql.subscription_state.query().all(connection).await,
             false => Ok(Vec::new()),
         }

@@ -234,6 +234,7 @@ async fn finished_rows_are_removed() -> Result<(), Box<dyn std::error::Error>> {
 
     let day = Duration::from_secs(24 * 3600);
     let retention = Retention::for_age(30 * day)
+        .keep_keys_without_message_id()
         .outbox(Keep::for_age(7 * day).at_least(10_000))
         .journal(Keep::for_age(7 * day));
     // ANCHOR_END: retention
@@ -243,7 +244,7 @@ async fn finished_rows_are_removed() -> Result<(), Box<dyn std::error::Error>> {
     assert!(
         retention
             .to_string()
-            .ends_with("ledger and tax for 2562 days")
+            .contains("ledger and tax for 2562 days")
     );
     let removed = Cleaner::new(outbox, retention)?.clean_once().await?;
     assert_eq!(removed, Removed::default());

@@ -210,7 +210,9 @@ fn discarded_messages_are_deleted_by_age() {
     let day = Duration::from_secs(24 * 3600);
     // ANCHOR: retention
     let discarded = Keep::for_age(90 * day).at_least(1_000);
-    let retention = Retention::for_age(30 * day).dead_letters(discarded);
+    let retention = Retention::for_age(30 * day)
+        .keep_keys_without_message_id()
+        .dead_letters(discarded);
     // ANCHOR_END: retention
     assert!(retention.check().is_ok());
 }

@@ -156,7 +156,7 @@ impl Report for DatabaseCheck {
             (
                 "retention",
                 (self.retention.clone())
-                    .unwrap_or_else(|| "none stored; the default is 30 days".to_owned()),
+                    .unwrap_or_else(|| "none stored; the default is 30 days, and inbox keys without the message id stay".to_owned()),
             ),
         ]);
         let row = |table: &TableSize| {

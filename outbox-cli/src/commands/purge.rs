@@ -26,6 +26,9 @@ pub(crate) struct Args {
         default_value = "outbox,journal"
     )]
     tables: Vec<Table>,
+    /// With the table `inbox`, also remove keys without the message id, such as an order's number
+    #[arg(long)]
+    all_keys: bool,
     /// Move the rows to the archive tables; this frees no space
     #[arg(long)]
     archive: bool,
@@ -99,6 +102,9 @@ impl Args {
         if self.archive {
             retention = retention.archive();
         }
+        if !self.all_keys {
+            retention = retention.keep_keys_without_message_id();
+        }
         self.tables
             .iter()
             .fold(retention, |retention, table| match table {
@@ -137,7 +143,8 @@ impl Table {
             Self::Journal => return None,
             Self::Inbox => {
                 "Duplicates of messages older than that are no longer recognised, and are handled a second time. The keys \
-                 of `inbox_of` stay, although the estimate counts them."
+                 of `inbox_of` stay, and so do keys without the message id unless you pass `--all-keys`. The estimate \
+                 counts both."
             }
             Self::Requests => {
                 "A request older than that is executed a second time if a client repeats it."

@@ -221,6 +221,13 @@ async fn a_purge_keeps_inbox_keys_unless_they_are_named<DB: TestDatabase>(fixtur
     .await
     .check(0, &["no longer recognised", "retention is longer"]);
     assert_eq!(
+        rows("inbox_message").await,
+        1,
+        "its key lacks the message id"
+    );
+    let all_keys = format!("{purge} --tables inbox --all-keys {CONFIRMED}");
+    assert_eq!(read(url, &all_keys).await["rows"]["inbox"], 1);
+    assert_eq!(
         [rows("inbox_message").await, rows("outbox_parked").await],
         [0, 1]
     );

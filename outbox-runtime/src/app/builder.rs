@@ -195,8 +195,9 @@ impl<DB: Backend> App<DB> {
         self
     }
 
-    /// Sets which finished rows to delete or archive. Default: published events, journal entries, inbox keys and
-    /// keys of requests after 30 days, or none in a database that was upgraded from version 0.1.0.
+    /// Sets which finished rows to delete or archive. Default: published events, journal entries, keys of requests
+    /// and the inbox keys that contain the message id after 30 days, or none in a database that was upgraded from
+    /// version 0.1.0.
     ///
     /// It is stored for the whole service, and apps without this call follow it. If apps differ, the longest ages apply,
     /// until no instance has declared them for 7 days. To keep all rows, call [`keep_everything`](Self::keep_everything).

@@ -14,6 +14,9 @@ use crate::task::{REPORT_TIMEOUT, Task};
 use crate::unit_of_work::retry;
 
 const STORING: &str = "storing the retention";
+/// The subject in place of `inbox`, if keys without the message id stay. Version 0.1.28 then finds no age for the inbox,
+/// and keeps all keys.
+const MESSAGE_IDS: &str = "message_ids";
 /// The interval of attempts until the retention is stored. It is shorter than the wait for a first pass.
 const RETRY: Duration = Duration::from_secs(30);
 
@@ -21,15 +24,22 @@ impl Retention {
     /// Whether `other` removes rows that this retention keeps. [`inbox_of`](Self::inbox_of) is not compared.
     pub fn keeps_longer_than(&self, other: &Self) -> bool {
         let mut pairs = self.subjects().into_iter().zip(other.subjects());
-        pairs.any(|((_, own), (_, other))| longer(own, other) != other)
+        let removes_all_keys = other.inbox.is_some() && !other.keep_keys_without_message_id;
+        (self.keep_keys_without_message_id && removes_all_keys)
+            || pairs.any(|((_, own), (_, other))| longer(own, other) != other)
     }
 
     /// Each with its name in `outbox_retention`.
     const fn subjects(&self) -> [(&'static str, Option<Keep>); 5] {
+        let inbox = if self.keep_keys_without_message_id {
+            MESSAGE_IDS
+        } else {
+            "inbox"
+        };
         [
             ("outbox", self.outbox),
             ("journal", self.journal),
-            ("inbox", self.inbox),
+            (inbox, self.inbox),
             ("requests", self.requests),
             ("dead_letters", self.dead_letters),
         ]
@@ -57,7 +67,9 @@ impl Retention {
             rows.into_iter().partition(|row| row.consumer.is_empty());
         let [outbox, journal, inbox, requests, dead_letters] =
             Self::new().subjects().map(|(name, _)| {
-                let own = tables.iter().copied().filter(|row| row.subject == name);
+                let is_own =
+                    |subject: &str| subject == name || (subject, name) == (MESSAGE_IDS, "inbox");
+                let own = tables.iter().copied().filter(|row| is_own(&row.subject));
                 own.map(keep).reduce(longer).flatten()
             });
         let archive = tables.iter().any(|row| row.archives);
@@ -67,6 +79,7 @@ impl Retention {
             inbox,
             requests,
             dead_letters,
+            keep_keys_without_message_id: tables.iter().any(|row| row.subject == MESSAGE_IDS),
             archive,
             ..Self::new()
         };
@@ -188,6 +201,7 @@ mod tests {
             requests: keep(),
             dead_letters: keep(),
             inbox_of: keep().map(|keep| ([rng.lowercase().to_string()].into(), keep)),
+            keep_keys_without_message_id: rng.bool(),
             archive: rng.bool(),
             ..Retention::new()
         }

@@ -73,6 +73,7 @@ pub struct Retention {
     pub(super) outbox: Option<Keep>,
     pub(super) journal: Option<Keep>,
     pub(super) inbox: Option<Keep>,
+    pub(super) keep_keys_without_message_id: bool,
     /// The consumers whose keys have a longer lifetime.
     pub(super) inbox_of: Option<(BTreeSet<String>, Keep)>,
     pub(super) requests: Option<Keep>,
@@ -110,7 +111,8 @@ impl Retention {
 
     /// Deletes published events, journal entries, inbox keys and keys of requests that are older than `age`.
     ///
-    /// The default of an `App` is 30 days.
+    /// That includes keys such as `{event.order_id}`, whose handler then runs again for the same order. The default of
+    /// an `App` is 30 days with [`keep_keys_without_message_id`](Self::keep_keys_without_message_id).
     pub fn for_age(age: Duration) -> Self {
         let keep = Keep::for_age(age);
         Self::new()
@@ -132,9 +134,26 @@ impl Retention {
         self
     }
 
-    /// Deletes the inbox keys of handled messages, by the time of handling. Default: keep all.
+    /// Deletes the inbox keys of handled messages, by the time of handling, and finished calls and sagas of that age.
+    /// Default: keep all.
     pub fn inbox(mut self, keep: Keep) -> Self {
         self.inbox = Some(keep);
+        self
+    }
+
+    /// Keeps the inbox keys that don't contain the message id, such as `{event.order_id}`, regardless of their age.
+    ///
+    /// The ages of [`inbox`](Self::inbox) and [`inbox_of`](Self::inbox_of) then apply only to the other keys, and to calls
+    /// and sagas. Default: these ages apply to all keys.
+    ///
+    /// ```
+    /// # use std::time::Duration;
+    /// # use outbox_runtime::retention::Retention;
+    /// let week = Retention::for_age(Duration::from_hours(7 * 24)).keep_keys_without_message_id();
+    /// assert!(week.to_string().ends_with("inbox keys without the message id forever"));
+    /// ```
+    pub fn keep_keys_without_message_id(mut self) -> Self {
+        self.keep_keys_without_message_id = true;
         self
     }
 
@@ -271,6 +290,9 @@ impl fmt::Display for Retention {
         if let Some(keep) = self.long_lifetime() {
             let names = Vec::from_iter(self.long_consumers().map(String::as_str));
             write!(f, ", inbox keys of {} for {keep}", names.join(" and "))?;
+        }
+        if self.keep_keys_without_message_id && self.inbox.is_some() {
+            f.write_str(", inbox keys without the message id forever")?;
         }
         Ok(())
     }

@@ -7,13 +7,14 @@ use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
 use super::ages::Ages;
+use super::keys::KeyPass;
 use super::options::{CHUNK, Keep, Removed, Retention};
 use crate::coordination::lease::Lease;
 use crate::health::HealthHandle;
 use crate::lock::lock;
 use crate::policy::backoff::Backoff;
 use crate::service::{Service, store_write};
-use crate::store::{Error, RemovalRequest, RemovalResult, RetentionTable, Role};
+use crate::store::{Error, KeyRule, RemovalRequest, RemovalResult, RetentionTable, Role};
 use crate::task::{Runner, Task};
 use crate::telemetry::metrics::REMOVED;
 
@@ -97,24 +98,30 @@ impl CleanerPart {
         Ok(retention)
     }
 
-    /// The first step on each table. With two lifetimes of keys, the inbox is passed twice.
-    async fn first_steps(&self) -> Result<Vec<RemovalRequest>, Error> {
+    /// The first step on each table, with the rule for the inbox. With two lifetimes of keys, the inbox is passed twice.
+    async fn first_steps(&self) -> Result<Vec<(RemovalRequest, Option<KeyRule>)>, Error> {
         let (retention, mut steps) = (self.current().await?, Vec::new());
+        let rule = |spared| KeyRule {
+            spared,
+            keep_keys_without_message_id: retention.keep_keys_without_message_id,
+        };
         for (table, keep) in retention.tables() {
-            let step = |keep: Keep, spared| RemovalRequest {
+            let step = |keep: Keep| RemovalRequest {
                 table,
                 age: keep.age,
                 floor: i64::from(keep.floor),
                 chunk: i64::from(self.retention.pass.chunk),
                 after: 0,
                 archive: retention.archive,
-                spared,
             };
-            if let (RetentionTable::Inbox, Some(long)) = (table, retention.long_lifetime()) {
-                steps.push(step(keep, self.spared_consumers(&retention).await?));
-                steps.push(step(long, Vec::new()));
-            } else {
-                steps.push(step(keep, Vec::new()));
+            match (table, retention.long_lifetime()) {
+                (RetentionTable::Inbox, Some(long)) => {
+                    let spared = self.spared_consumers(&retention).await?;
+                    steps.push((step(keep), Some(rule(spared))));
+                    steps.push((step(long), Some(rule(Vec::new()))));
+                }
+                (RetentionTable::Inbox, None) => steps.push((step(keep), Some(rule(Vec::new())))),
+                _ => steps.push((step(keep), None)),
             }
         }
         Ok(steps)
@@ -146,8 +153,12 @@ impl CleanerPart {
         progress: &mut (dyn FnMut(u64) + Send),
     ) -> Result<Option<Removed>, Error> {
         let (mut removed, mut refusal, pass) = (Removed::default(), None, self.retention.pass);
-        for mut request in self.first_steps().await? {
+        for (mut request, rule) in self.first_steps().await? {
             let (table, mut next_check) = (request.table, Instant::now());
+            let mut keys = match rule {
+                Some(rule) => Some(KeyPass::begin(&self.service, rule, &request).await?),
+                None => None,
+            };
             for step in 1_u32.. {
                 if leased && self.lease.renew(&self.health).await?.1.older > 0 {
                     return Ok(None);
@@ -163,7 +174,7 @@ impl CleanerPart {
                     next_check = Instant::now() + CHECK_INTERVAL;
                 }
                 let start = Instant::now();
-                let result = self.remove_finished(&mut request).await?;
+                let result = self.remove_finished(&request, keys.as_mut()).await?;
                 removed.add(table, result.removed);
                 progress(result.removed);
                 let metrics = self.service.metrics();
@@ -188,12 +199,8 @@ impl CleanerPart {
                 // The role may lack the privilege. Then the next stored position has the id.
                 let _ = self.service.store_lowest_id().await;
             }
-            if table == RetentionTable::Inbox && removed.inbox > 0 {
-                let _ = store_write!(
-                    self.service,
-                    "removing cancellations",
-                    remove_cancellations()
-                );
+            if let Some(keys) = keys.filter(|_| removed.inbox > 0) {
+                keys.finish(&request).await;
             }
             if table == RetentionTable::Discarded && removed.discarded > 0 {
                 // The role may lack the privilege. Nothing reads these rows.
@@ -203,25 +210,20 @@ impl CleanerPart {
         refusal.map_or(Ok(Some(removed)), Err)
     }
 
-    async fn remove_finished(&self, request: &mut RemovalRequest) -> Result<RemovalResult, Error> {
+    async fn remove_finished(
+        &self,
+        request: &RemovalRequest,
+        keys: Option<&mut KeyPass<'_>>,
+    ) -> Result<RemovalResult, Error> {
         let _task = self.health.track_task("a step of retention");
-        let mut writing = self.service.write_connection().await?;
-        if !request.spared.is_empty() {
-            let after = self
-                .service
-                .store
-                .skip_spared_keys(writing.connection(), request)
-                .await;
-            request.after = after.map_err(Error::database("skipping the keys of `inbox_of`"))?;
+        match keys {
+            Some(keys) => keys.step(request).await,
+            None => store_write!(
+                self.service,
+                "deleting finished rows",
+                remove_finished(request)
+            ),
         }
-        let result = self
-            .service
-            .store
-            .remove_finished(writing.connection(), request)
-            .await
-            .map_err(Error::database("deleting finished rows"))?;
-        writing.finish().await?;
-        Ok(result)
     }
 }
 

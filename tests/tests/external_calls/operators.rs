@@ -21,6 +21,8 @@ on_each_database!(
     an_answer_that_can_not_be_stored_is_not_requested_again,
     #[ci(all)]
     retention_keeps_unsettled_calls_and_those_in_the_inbox,
+    #[ci(all)]
+    a_duplicate_makes_no_call_after_the_answer_has_expired,
 );
 
 fn note() -> Note {
@@ -159,4 +161,29 @@ async fn retention_keeps_unsettled_calls_and_those_in_the_inbox<DB: TestDatabase
         .texts("SELECT idempotency_key FROM inbox_call ORDER BY 1")
         .await;
     assert_eq!(left, ["1", "3"]);
+}
+
+async fn a_duplicate_makes_no_call_after_the_answer_has_expired<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let provider = Provider::with([Reject]);
+    let app = start(&fixture, &["operator"], &provider).await;
+    app.handle_all().await.unwrap_err();
+    let dead_letters = fixture.outbox.dead_letters();
+    let discard = dead_letters.discard(ParkedFilter::new(), note());
+    discard.finish().await.unwrap();
+    app.deliver(&wanted(2)).await.unwrap();
+    receipts(&app).await;
+    fixture.expire("inbox_call", "changed_at").await;
+    fixture.expire("inbox_message", "processed_at").await;
+    let retention = Retention::new().inbox(Keep::for_age(HOUR / 120));
+    let retention = retention.keep_keys_without_message_id();
+    let cleaner = Cleaner::new(fixture.outbox.clone(), retention).unwrap();
+    // The rejected call has had no effect, so its discarded message does not keep it.
+    let removed = cleaner.clean_once().await.unwrap();
+    assert_eq!((removed.inbox, removed.calls), (0, 2));
+
+    app.deliver(&wanted(2)).await.unwrap();
+    assert_eq!(receipts(&app).await.len(), 1);
+    assert_eq!(provider.counts(), (2, 1));
 }

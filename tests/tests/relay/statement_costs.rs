@@ -1,5 +1,7 @@
 //! What PostgreSQL expects its statements to cost.
 
+use std::collections::BTreeMap;
+
 use outbox_runtime::Outbox;
 use outbox_test_support::eventually;
 use outbox_tests::{RecordingPublisher, RunningRelay, insert_events, postgres};
@@ -11,7 +13,7 @@ use crate::statement_files::postgres_statements;
 
 /// Parts of statements that the runtime completes, blocks that have no plan, and statements for one row that leave out
 /// arguments of their file.
-const INCOMPLETE: [&str; 15] = [
+const INCOMPLETE: [&str; 16] = [
     "backlogs_prepare",
     "cancel_call",
     "cancel_finish",
@@ -25,6 +27,7 @@ const INCOMPLETE: [&str; 15] = [
     "insert_scheduled",
     "json_events",
     "json_scheduled",
+    "keys_rule",
     "request_answer",
     "wal_position",
 ];
@@ -33,10 +36,13 @@ const MAX_COST: f64 = 100_000.0;
 
 /// Each statement with a name. A file can have several.
 fn statements() -> Vec<(String, String)> {
-    let (mut all, mut files) = (Vec::new(), postgres_statements().into_iter());
-    let (_, kept) = files.find(|(name, _)| name == "cancel_kept").unwrap();
+    let (mut all, files) = (Vec::new(), BTreeMap::from_iter(postgres_statements()));
     for (name, text) in postgres_statements() {
-        let text = text.replace("{rows}", &kept);
+        let text = match name.as_str() {
+            "retention_inbox" => text.replace("{rows}", &files["keys_due"]),
+            _ => text,
+        };
+        let text = text.replace("{rows}", &files["keys_rule"]);
         // A new database lacks the tables of format 1.
         if !INCOMPLETE.contains(&name.as_str()) && name != "format_1_leases" {
             let parts = text.split(";\n").enumerate();

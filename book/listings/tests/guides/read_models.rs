@@ -206,7 +206,8 @@ async fn a_new_consumer_starts_at_the_beginning() -> TestResult {
 
     let month = Duration::from_secs(30 * 24 * 3600);
     let forever = Keep::for_age(Duration::MAX);
-    let app = app.retention(Retention::for_age(month).outbox(forever));
+    let default = Retention::for_age(month).keep_keys_without_message_id();
+    let app = app.retention(default.outbox(forever));
     // ANCHOR_END: keep
     let app = app.select_consumers(|name| name.starts_with("account-names."));
     let app = app.start().await?;

@@ -59,7 +59,9 @@ impl Setup {
             // The programs of format 1 rely on inbox keys that are never deleted.
             None if was_format_1 => (Retention::new().interval(DEFAULT_INTERVAL), Ages::Default),
             None => (
-                Retention::for_age(DEFAULT_AGE).interval(DEFAULT_INTERVAL),
+                Retention::for_age(DEFAULT_AGE)
+                    .keep_keys_without_message_id()
+                    .interval(DEFAULT_INTERVAL),
                 Ages::Default,
             ),
         };

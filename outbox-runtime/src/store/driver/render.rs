@@ -1,5 +1,5 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-pub(in crate::store) const OBJECTS: [&str; 54] = [
+pub(in crate::store) const OBJECTS: [&str; 55] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
@@ -38,6 +38,7 @@ pub(in crate::store) const OBJECTS: [&str; 54] = [
     "inbox_consumer",
     "inbox_partition",
     "inbox_retention",
+    "inbox_retention_mark",
     "outbox_parked",
     "outbox_parked_lane",
     "outbox_parked_message",

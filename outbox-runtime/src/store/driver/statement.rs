@@ -38,7 +38,7 @@ statements! {
     incident_see_all move_calls_read move_calls_write move_discarded_read move_keys_read move_keys_write move_missing
     move_removed_read move_removed_write move_sagas_read move_sagas_write move_state move_streams_read move_streams_write
     pause_add pause_end pause_instances replay_held replay_release replay_state running_add running_clear running_read
-    cancel_begin cancel_call cancel_finish cancel_kept cancel_limit cancel_read cancel_remove cancel_unlimit
+    cancel_begin cancel_call cancel_finish cancel_limit cancel_read cancel_remove cancel_unlimit
     handlers_differ handlers_store job_events job_lock_running job_states
     #[cfg(feature = "sequences")] sequence_advance
     #[cfg(feature = "sequences")] sequence_early
@@ -73,7 +73,8 @@ statements! {
     partition_acquire partition_release partition_vacant recent_event_types relay_acquire relay_release relay_vacant request_count
     retention_calls retention_count retention_declare retention_declared retention_discarded retention_expire
     retention_inbox retention_journal retention_notes retention_outbox retention_requests retention_sagas
-    retention_skip routing_forget routing_read routing_store source_add source_read subscription_resume
+    keys_bound keys_cancelled keys_due keys_left keys_marks_add keys_marks_read keys_marks_remove keys_page keys_rule
+    routing_forget routing_read routing_store source_add source_read subscription_resume
     testing_advance_calls testing_advance_parked testing_advance_retries testing_advance_sagas
     testing_advance_scheduled testing_calls_due testing_columns testing_end_declarations testing_pending_events
     testing_retries_due

@@ -161,11 +161,6 @@ impl Store {
         unless_denied(self.sql.cancel_read.bind(ids).all(connection).await)
     }
 
-    /// Removes the cancellations whose keys retention has removed.
-    pub(crate) async fn remove_cancellations(&self, connection: &mut dyn Session) -> SqlResult<()> {
-        self.sql.cancel_remove.query().run(connection).await
-    }
-
     /// Locks and returns those of the parked messages whose running call a discard stops.
     pub(crate) async fn lock_running_jobs(
         &self,

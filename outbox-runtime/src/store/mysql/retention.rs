@@ -10,7 +10,7 @@ impl RetentionStore for MySql {
         request: &RemovalRequest,
     ) -> SqlResult<RemovalResult> {
         let last_id = store.last_removable(connection, request.table).await?;
-        let removal = store.removal(request);
+        let removal = store.removal(request.table);
         let query = removal
             .bind(request.age)
             .bind(request.after)
@@ -19,7 +19,6 @@ impl RetentionStore for MySql {
             .bind(request.chunk)
             .bind(request.archive)
             .bind(last_id)
-            .bind(request.spared.as_slice())
             .send(connection)
             .await?;
         let removed = response.rows_affected;

@@ -9,15 +9,14 @@ impl RetentionStore for Postgres {
         request: &RemovalRequest,
     ) -> SqlResult<RemovalResult> {
         let last_id = store.last_removable(connection, request.table).await?;
-        let removal = store.removal(request);
+        let removal = store.removal(request.table);
         let query = removal
             .bind(request.age)
             .bind(request.after)
             .bind(request.floor)
             .bind(request.chunk)
             .bind(request.archive)
-            .bind(last_id)
-            .bind(request.spared.as_slice());
+            .bind(last_id);
         let (up_to, seen, removed): (Option<i64>, i64, i64) = query.one(connection).await?;
         Ok(RemovalResult {
             up_to: up_to.unwrap_or(request.after),

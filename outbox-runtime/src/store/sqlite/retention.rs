@@ -24,7 +24,7 @@ impl RetentionStore for Sqlite {
         let last_id = store.last_removable(connection, request.table).await?;
         // All statements must select the same rows, so the clock is read once.
         let now: i64 = store.sql.now.query().one(connection).await?;
-        // Inbox rows and discarded messages are selected only by their time.
+        // Calls, sagas and discarded messages are selected only by their time.
         let see = see
             .bind(now.saturating_sub(as_millis(request.age)))
             .bind(request.after)
@@ -34,14 +34,13 @@ impl RetentionStore for Sqlite {
         let (up_to, seen, before): (Option<i64>, Option<i64>, Option<i64>) =
             see.one(connection).await?;
         let up_to = up_to.unwrap_or(request.after);
-        let removal = store.removal(request);
+        let removal = store.removal(request.table);
         let delete = removal
             .bind(before)
             .bind(request.after)
             .bind(up_to)
             .bind(request.chunk)
-            .bind(request.archive)
-            .bind(request.spared.as_slice());
+            .bind(request.archive);
         let removed: i64 = delete.one(connection).await?;
         Ok(RemovalResult {
             up_to,

@@ -1,6 +1,7 @@
 //! Migrations, leases, retention and the settings of a service.
 
 pub(super) mod admin;
+pub(super) mod keys;
 pub(super) mod lease;
 mod migrate;
 pub(super) mod migration;

@@ -13,7 +13,7 @@ pub enum RetentionTable {
     Journal,
     /// Idempotency keys of handled messages.
     Inbox,
-    /// External calls that no inbox row and no parked message needs.
+    /// External calls that no recent inbox row and no parked message needs.
     Calls,
     /// Sagas that do not run, and that no inbox row and no parked message needs.
     Sagas,
@@ -56,8 +56,6 @@ pub struct RemovalRequest {
     pub after: i64,
     /// Whether to move the rows to the archive.
     pub archive: bool,
-    /// The stored names of the consumers whose inbox keys stay.
-    pub spared: Vec<String>,
 }
 
 /// The result of one step of retention.
@@ -74,7 +72,7 @@ pub struct RemovalResult {
 /// Deletes or archives finished rows.
 pub trait RetentionStore: Dialect {
     /// Deletes some rows, the oldest first. It is one statement, or part of a transaction of the caller. Several
-    /// instances can do it at the same time.
+    /// instances can do it at the same time. The inbox has `Store::remove_keys` instead.
     fn remove_finished(
         connection: &mut Self::Connection,
         store: &TypedStore<Self>,
@@ -108,18 +106,6 @@ impl Store {
         query.one(connection).await
     }
 
-    /// Returns the [`after`](RemovalRequest::after) of a step that spares consumers. From the oldest key on, each step
-    /// would read years of their keys.
-    pub(crate) async fn skip_spared_keys(
-        &self,
-        connection: &mut dyn Session,
-        request: &RemovalRequest,
-    ) -> SqlResult<i64> {
-        let query = self.sql.retention_skip.bind(request.age);
-        let after = query.bind(request.spared.as_slice()).optional(connection);
-        Ok(after.await?.unwrap_or_default())
-    }
-
     /// The highest id of a table that no reader of the outbox needs.
     pub(in crate::store) async fn last_removable(
         &self,
@@ -133,8 +119,8 @@ impl Store {
     }
 
     /// The statement that deletes finished rows of a table. Its arguments depend on the database.
-    pub(in crate::store) fn removal(&self, request: &RemovalRequest) -> Statement {
-        let statement = match request.table {
+    pub(in crate::store) fn removal(&self, table: RetentionTable) -> &Statement {
+        match table {
             RetentionTable::Outbox => &self.sql.retention_outbox,
             RetentionTable::Journal => &self.sql.retention_journal,
             RetentionTable::Inbox => &self.sql.retention_inbox,
@@ -143,7 +129,6 @@ impl Store {
             RetentionTable::Requests => &self.sql.retention_requests,
             RetentionTable::Discarded => &self.sql.retention_discarded,
             RetentionTable::Notes => &self.sql.retention_notes,
-        };
-        statement.around(&self.sql.cancel_kept)
+        }
     }
 }

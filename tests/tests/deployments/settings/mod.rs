@@ -3,6 +3,8 @@
 mod broker;
 #[cfg(feature = "all-tests")]
 mod further_outbox;
+#[cfg(feature = "all-tests")]
+mod kept_rows;
 mod retention;
 
 use std::time::Duration;

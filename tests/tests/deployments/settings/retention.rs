@@ -140,15 +140,9 @@ async fn some_keys_have_a_longer_lifetime_also_after_a_rename<DB: SiteDb>(fixtur
     let cleaner = Cleaner::new(shop.clone(), month().chunk(2)).unwrap();
     for (days, left, handled) in [(0, 3, 3), (40, 3, 6), (2_562, 0, 12)] {
         age(fixture, "inbox_message", "processed_at", days * DAY).await;
-        age(fixture, "inbox_retention", "removed_until", days * DAY).await;
         cleaner.clean_once().await.unwrap();
         let consumers = fixture.texts("SELECT consumer FROM inbox_message").await;
         assert_eq!(consumers, vec!["books"; left]);
-        // The next pass reads none of them again.
-        cleaner.clean_once().await.unwrap();
-        let ahead =
-            format!("{KEYS} WHERE processed_at > (SELECT removed_until FROM inbox_retention)");
-        assert_eq!(fixture.number(&ahead).await, 0);
         book(shop, 0..3).await;
         eventually!(shop.status().await.unwrap().readers[0].behind == 0);
         assert_eq!(worker.counts().consumers.handled, handled);

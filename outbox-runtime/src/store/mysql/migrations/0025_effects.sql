@@ -71,5 +71,23 @@ LEFT JOIN outbox_parked_attempt AS failure
 
 SET lock_wait_timeout = @outbox_lock_wait;
 
+-- Where the next pass of retention reads the inbox. The highest time of a rule is its position, and the others are those of
+-- keys that had to wait.
+--   rule      which keys the pass keeps
+--   key_time  a `processed_at` of `inbox_message`, in Unix microseconds
+CREATE TABLE IF NOT EXISTS inbox_retention_mark (
+    rule VARCHAR(200) NOT NULL,
+    key_time BIGINT NOT NULL,
+    PRIMARY KEY (rule, key_time)
+) ENGINE InnoDB ROW_FORMAT DYNAMIC CHARACTER SET utf8mb4
+/*!80000 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */;
+
+-- Unless an app has declared a retention, the previous release removes all inbox keys after 30 days. These rows give it
+-- the other default ages, and none for the inbox. This release ignores them because of their time.
+INSERT INTO outbox_retention (subject, consumer, age, at_least, archives, declared_at)
+SELECT subject, '', 2592000000, 0, false, '1970-01-01'
+FROM (SELECT 'outbox' AS subject UNION ALL SELECT 'journal' UNION ALL SELECT 'requests') AS subjects
+WHERE NOT EXISTS (SELECT 1 FROM outbox_retention);
+
 INSERT INTO outbox_migration (version, name, compatible_from) VALUES (25, 'effects', 1)
 ON DUPLICATE KEY UPDATE name = name;

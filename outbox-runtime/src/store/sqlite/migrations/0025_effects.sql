@@ -56,4 +56,22 @@ FROM (
 LEFT JOIN outbox_parked_lane AS head
     ON head.consumer = message.consumer AND head.lane = message.lane AND message.waits_behind IS NULL;
 
+-- Where the next pass of retention reads the inbox. The highest time of a rule is its position, and the others are those of
+-- keys that had to wait.
+--   rule      which keys the pass keeps
+--   key_time  a `processed_at` of `inbox_message`, in Unix milliseconds
+CREATE TABLE IF NOT EXISTS inbox_retention_mark (
+    rule     TEXT    NOT NULL,
+    key_time INTEGER NOT NULL,
+    PRIMARY KEY (rule, key_time)
+) STRICT, WITHOUT ROWID;
+
+-- Unless an app has declared a retention, the previous release removes all inbox keys after 30 days. These rows give it
+-- the other default ages, and none for the inbox. This release ignores them because of their time.
+-- In a database from version 0.1.0, it removes nothing by default.
+INSERT INTO outbox_retention (subject, consumer, age, at_least, archives, declared_at)
+SELECT subject, '', 2592000000, 0, false, 0
+FROM (SELECT 'outbox' AS subject UNION ALL SELECT 'journal' UNION ALL SELECT 'requests') AS subjects
+WHERE NOT EXISTS (SELECT 1 FROM outbox_retention) AND NOT EXISTS (SELECT 1 FROM outbox_migration WHERE version = 7);
+
 INSERT INTO outbox_migration (version, name, compatible_from) VALUES (25, 'effects', 1);

@@ -1,5 +1,9 @@
 -- on postgres
--- The arguments and the result are those of retention_inbox.sql.
+-- $1 minimum age in seconds, $2 only rows from this Unix millisecond on or 0, $3 number of newest rows to keep, $4 maximum
+-- number of rows to delete, $5 whether to archive them. Returns $2 for the next step, and twice the number of deleted
+-- rows. Without $2, each step would pass all index entries that were deleted since the last vacuum. The bounds are
+-- subqueries, because the planner would do the same to estimate them. With a known limit, it could read and sort
+-- the whole range.
 WITH old AS MATERIALIZED (
     SELECT parked.id, parked.discarded_at
     FROM outbox_parked_message AS parked

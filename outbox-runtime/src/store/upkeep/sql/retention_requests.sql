@@ -1,5 +1,5 @@
 -- on postgres
--- The arguments and the result are those of retention_inbox.sql. There is no archive.
+-- The arguments and the result are those of retention_discarded.sql. There is no archive.
 WITH old AS MATERIALIZED (
     SELECT request.id, request.claimed_at
     FROM outbox_request AS request

@@ -1,5 +1,5 @@
 -- on postgres
--- The arguments and the result are those of retention_inbox.sql.
+-- The arguments and the result are those of retention_discarded.sql.
 -- A saga stays while it runs, and as long as one of its inbox rows or parked messages. There is no archive.
 WITH old AS MATERIALIZED (
     SELECT ended.key, ended.version, coalesce(ended.ended_at, ended.started_at) AS ended_at

@@ -1,0 +1,138 @@
+//! The statements with which retention reads and removes inbox keys. A time is a number in the database's unit.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use crate::store::driver::query::{Query, Statement};
+use crate::store::driver::row::decode;
+use crate::store::{RetentionTable, Session, SqlResult, Store, Value, unless_denied};
+
+/// Which keys stay, regardless of their age.
+#[derive(Debug)]
+pub(crate) struct KeyRule {
+    /// The stored names of the consumers whose keys stay.
+    pub(crate) spared: Vec<String>,
+    pub(crate) keep_keys_without_message_id: bool,
+}
+
+/// The keys of one step of retention: at most `chunk` with a time from `first` to `last`.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct KeyRange<'a> {
+    pub(crate) rule: &'a KeyRule,
+    pub(crate) first: i64,
+    pub(crate) last: i64,
+    pub(crate) chunk: i64,
+}
+
+impl<'a> KeyRange<'a> {
+    fn query(self, statement: &'a Statement) -> Query<'a> {
+        statement
+            .bind(self.first)
+            .bind(self.last)
+            .bind(self.rule.spared.as_slice())
+            .bind(self.rule.keep_keys_without_message_id)
+            .bind(self.chunk)
+    }
+}
+
+impl Store {
+    /// The time before which keys are older than `age`, and not among the newest `floor`.
+    pub(crate) async fn key_bound(
+        &self,
+        connection: &mut dyn Session,
+        age: Duration,
+        floor: i64,
+    ) -> SqlResult<i64> {
+        let query = self.sql.keys_bound.bind(age).bind(floor);
+        let bound: Option<Option<i64>> = query.optional(connection).await?;
+        Ok(bound.flatten().unwrap_or_default())
+    }
+
+    /// Finds up to `chunk` keys from `first` on, and before `bound`. Returns the time of the last one, and their number.
+    pub(crate) async fn key_page(
+        &self,
+        connection: &mut dyn Session,
+        first: i64,
+        bound: i64,
+        chunk: i64,
+    ) -> SqlResult<(Option<i64>, i64)> {
+        let query = self.sql.keys_page.bind(first).bind(bound);
+        query.bind(chunk).one(connection).await
+    }
+
+    /// Deletes or archives keys, and returns their number.
+    pub(crate) async fn remove_keys(
+        &self,
+        connection: &mut dyn Session,
+        range: KeyRange<'_>,
+        archive: bool,
+    ) -> SqlResult<u64> {
+        let due = self.sql.keys_due.around(&self.sql.keys_rule);
+        let removal = self.removal(RetentionTable::Inbox).around(&due);
+        let response = range.query(&removal).bind(archive).send(connection).await?;
+        // MySQL returns no row.
+        match response.rows.first() {
+            Some(row) => decode(&**row).map(i64::unsigned_abs),
+            None => Ok(response.rows_affected),
+        }
+    }
+
+    /// The times of the keys that still exist although the rule does not keep them, such as those of parked messages.
+    pub(crate) async fn left_keys(
+        &self,
+        connection: &mut dyn Session,
+        range: KeyRange<'_>,
+    ) -> SqlResult<Vec<i64>> {
+        let left = self.sql.keys_left.around(&self.sql.keys_rule);
+        range.query(&left).all(connection).await
+    }
+
+    /// The times of the keys whose cancellations have ended at least `age` ago.
+    pub(crate) async fn cancelled_keys(
+        &self,
+        connection: &mut dyn Session,
+        age: Duration,
+    ) -> SqlResult<Vec<i64>> {
+        let times: Vec<Option<i64>> = self.sql.keys_cancelled.bind(age).all(connection).await?;
+        Ok(times.into_iter().flatten().collect())
+    }
+
+    /// Removes those of the cancellations whose keys are gone.
+    pub(crate) async fn remove_cancellations(
+        &self,
+        connection: &mut dyn Session,
+        age: Duration,
+    ) -> SqlResult<()> {
+        self.sql.cancel_remove.bind(age).run(connection).await
+    }
+
+    /// A role without privileges on the marks has none, so each of its passes reads all old keys.
+    pub(crate) async fn key_marks(
+        &self,
+        connection: &mut dyn Session,
+        rule: &str,
+    ) -> SqlResult<Vec<i64>> {
+        unless_denied(self.sql.keys_marks_read.bind(rule).all(connection).await)
+    }
+
+    pub(crate) async fn add_key_marks(
+        &self,
+        connection: &mut dyn Session,
+        rule: &str,
+        times: &BTreeSet<i64>,
+    ) -> SqlResult<()> {
+        let times = Value::integers(times.iter().copied());
+        let query = self.sql.keys_marks_add.bind(rule).bind(times);
+        unless_denied(query.run(connection).await)
+    }
+
+    pub(crate) async fn remove_key_mark(
+        &self,
+        connection: &mut dyn Session,
+        rule: &str,
+        time: i64,
+    ) -> SqlResult<()> {
+        let query = self.sql.keys_marks_remove.bind(rule).bind(time);
+        unless_denied(query.run(connection).await)
+    }
+}

@@ -1,0 +1,27 @@
+-- The condition that the key `own` has no reason to stay, except for a parked message. The times in all files `keys_*.sql`
+-- are Unix microseconds, or milliseconds on SQLite. The arguments are those of retention_inbox.sql.
+
+-- on postgres, sqlite, mysql
+    -- On PostgreSQL, the bounds are subqueries, because the planner would pass deleted index entries to estimate them.
+    own.processed_at >= (SELECT timestamptz 'epoch' + $1::bigint * interval '1 microsecond') -- only postgres
+    AND own.processed_at <= (SELECT timestamptz 'epoch' + $2::bigint * interval '1 microsecond') -- only postgres
+    own.processed_at BETWEEN ?1 AND ?2 -- only sqlite
+    own.processed_at >= TIMESTAMP '1970-01-01 00:00:00' + INTERVAL ?1 MICROSECOND -- only mysql
+    AND own.processed_at <= TIMESTAMP '1970-01-01 00:00:00' + INTERVAL ?2 MICROSECOND -- only mysql
+    AND own.consumer <> ALL ($3::text[]) -- only postgres
+    AND own.consumer NOT IN (SELECT value FROM json_each(?3)) -- only sqlite
+    AND NOT json_contains(?3, json_quote(own.consumer)) -- only mysql
+    -- A key with a content only seems to be built from the message id, such as the correlation id of a first event.
+    AND (NOT $4 OR (
+        own.content IS NULL
+        AND strpos(own.idempotency_key, own.message_id::text) > 0 -- only postgres
+        AND instr(replace(own.idempotency_key, '-', ''), lower(hex(own.message_id))) > 0 -- only sqlite, mysql
+    ))
+    -- The event of a cancelled job can still arrive. As a join, this could read all cancellations.
+    AND (
+        SELECT 1 FROM inbox_cancellation AS cancelled
+        WHERE cancelled.message_id = own.message_id AND cancelled.consumer = own.consumer
+            AND cancelled.keep_until > statement_timestamp() -- only postgres
+            AND cancelled.keep_until > CAST(unixepoch('subsec') * 1000 AS INTEGER) -- only sqlite
+            AND cancelled.keep_until > utc_timestamp(6) -- only mysql
+    ) IS NULL

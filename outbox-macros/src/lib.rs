@@ -54,6 +54,7 @@ use self::output::expand;
 /// | `unique_across_tenants` | No two tenants have the same business key, so it needs no tenant. | off |
 /// | `upcast_from = OrderPaidV1` | The type of the previous version. Its payloads are converted with `From<OrderPaidV1>`. | none |
 /// | `serde = custom` | You implement `Serialize` and `Deserialize` yourself. | derived |
+/// | `standalone` | The event is also raised on its own, although a stored enum has it in a variant. Otherwise, an app with a handler of it does not start. | off |
 /// | `transparent` | For an enum whose variants each wrap one event, instead of the keys above. The enum can be raised and handled, but only the event inside is stored. | off: an enum is one event |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///
@@ -144,6 +145,7 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `persistence = custom` | You implement `CustomPersistence`. | generated |
 /// | `require_event` | An `add`, a `remove` or a `save` of a change fails unless the aggregate has raised an event. | off |
 /// | `stored_copy` | Generates the method `stored_copy`, which clones the fields without the pending events, for a fake repository. | off |
+/// | `unordered` | Allows its events in several topics, where they can overtake each other. Otherwise, the app does not start. | off |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///
 /// On a field, `#[aggregate(...)]` with:
@@ -362,6 +364,7 @@ pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStr
 /// | `concurrency = 4` | Maximum number of requests at the same time in each instance, from 1 to 1,000. | 16 |
 /// | `rate_limit = "10/s"` | Maximum rate of the requests of all instances, from `1/d` to `10000/s`; also `300/5m`. The burst is at most two requests and those of half a second. | no limit |
 /// | `handler`, `handler(key = "{event.order_id}")` | Generates an empty handler for a call whose answer is `()`, such as an e-mail. Alone, it makes one call for each message. It takes the arguments of `#[idempotent_handler]` except `sequence` and `expires_after`; the default `consumer` is the call's `name`. | you write a handler with `after` |
+/// | `without_handler` | Allows a program in which no handler names the call. Otherwise, the app does not start. | off |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///
 /// | `on_unknown` | effect |
@@ -437,6 +440,7 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `events(A, B)` | The events that the saga can raise, including compensations. | none |
 /// | `version = 2` | The version of the stored state. | 1 |
 /// | `upcast_from = FulfilmentV1` | The state of the previous version: a struct with `#[saga(id = ..)]` and no methods. Implement `From` to convert it. | none |
+/// | `without_methods` | Allows a program in which the struct has no `impl` with `#[saga]`. Otherwise, the app does not start. | off |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///
 /// The attribute derives `Serialize` and `Deserialize` with `deny_unknown_fields`, so an older release never drops a
@@ -454,6 +458,7 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `without_start = ignore` | Acknowledges events whose saga does not start within `wait_for_start`. | they become dead letters after a day |
 /// | `wait_for_start = "10m"` | How long such events wait for the start; `none` ignores them at once. It requires `without_start`. | 1 day |
 /// | `restartable = true` | Allows an id to start again after its end. | `false` |
+/// | `unordered` | Allows a request and its compensation in different consumers or topics, where the compensation can come first. Otherwise, the app does not start. | off |
 /// | `unique_across_tenants`, `without_tenant` | In a service with tenants: the id needs no tenant; a message may lack the tenant. | off |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///

@@ -43,8 +43,8 @@ pub use serde;
 pub use serde as on_conflict_remove_your_derive_of;
 pub use sqlx;
 
-pub use crate::app::checks::conflicts::RaisedEvents;
-pub use crate::app::checks::unreachable::EventsInVariants;
+pub use crate::app::checks::order::RaisedEvents;
+pub use crate::app::checks::unreachable::{EventsInVariants, StandaloneEvent, TransparentEnum};
 pub use crate::app::checks::unused::{DeclaredCall, DeclaredSaga};
 pub use crate::domain::{
     Aggregate, AggregateRoot, AnyEvent, DecodeError, DomainEvent, Envelope, EventSet, InvalidValue,

@@ -90,6 +90,39 @@ async fn elsewhere(_: Envelope<Placed>, _: &mut UnitOfWork<'_, Postgres>) -> Res
     Ok(())
 }
 
+const FORGOTTEN_SAGA: u32 = line!() + 2;
+/// Its `impl` has no attribute.
+#[saga(id = String)]
+struct Forgotten {}
+
+impl Forgotten {
+    fn placed(_: &Placed, _: &mut SagaContext<Self>) -> Self {
+        Self {}
+    }
+}
+
+#[saga(id = String, without_methods)]
+struct Planned {}
+
+#[saga(id = String)]
+struct CompleteV1 {}
+
+#[saga(id = String, version = 2, upcast_from = CompleteV1)]
+struct Complete {}
+
+impl From<CompleteV1> for Complete {
+    fn from(_: CompleteV1) -> Self {
+        Self {}
+    }
+}
+
+#[saga(consumer = "complete", correlate = id)]
+impl Complete {
+    fn placed(_: &Placed, _: &mut SagaContext<Self>) -> Self {
+        Self {}
+    }
+}
+
 fn app(fixture: &Fixture<Sqlite>) -> App<Sqlite> {
     App::new(fixture.outbox.clone()).without_table_check::<bank::Account>()
 }
@@ -193,7 +226,23 @@ async fn handlers_and_tables_of_other_programs_can_be_left_out() {
     // The two events and the two aggregates of one name are no matter of selection.
     assert!(only(&at(&found, SAME_EVENT + 6)).contains("same.event"));
     assert!(only(&at(&found, SAME_TYPE)).contains("NoTable"));
-    assert_eq!(found.len(), 2, "{found:#?}");
+    // Nor is a saga without a consumer name.
+    assert!(only(&at(&found, FORGOTTEN_SAGA)).contains("Forgotten` never runs"));
+    assert_eq!(found.len(), 3, "{found:#?}");
+}
+
+#[tokio::test]
+async fn a_saga_without_its_attribute_concerns_only_apps_with_consumers() {
+    let fixture = sqlite().await;
+    let app = || app(&fixture).select_consumers(|_| false);
+    let with_broker = || app().broker(InProcessBroker::new());
+    for (app, count) in [
+        (with_broker(), 1),
+        (with_broker().without_consumers(), 0),
+        (app().publisher(InProcessBroker::new()), 0),
+    ] {
+        assert_eq!(at(&problems(app).await, FORGOTTEN_SAGA).len(), count);
+    }
 }
 
 #[tokio::test]

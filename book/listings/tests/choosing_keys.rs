@@ -168,11 +168,16 @@ async fn only_a_key_of_the_action_has_the_right_effect() -> Result<(), Box<dyn s
     uow.add(&mut order).await?;
     uow.commit().await?;
 
-    let app = App::new(outbox).broker(InProcessBroker::new());
-    let running = app.start().await?;
+    let app = || App::new(outbox.clone()).broker(InProcessBroker::new());
+    let refusal = app().start().await.err().ok_or("the app has started")?;
+    assert!(refusal.to_string().contains("`shared` have the same key"));
+    let running = app()
+        .select_consumers(|name| name != "shared")
+        .start()
+        .await?;
     let handled = async {
-        // Five consumers get three payments, and two of them get the refund. Five events are duplicates.
-        eventually!(running.counts().consumers.handled >= 12);
+        // Four consumers get three payments, and one of them gets the refund. Three events are duplicates.
+        eventually!(running.counts().consumers.handled >= 10);
     };
     tokio::time::timeout(Duration::from_secs(60), handled).await?;
     running.shutdown().await?;
@@ -189,7 +194,7 @@ async fn only_a_key_of_the_action_has_the_right_effect() -> Result<(), Box<dyn s
         ("aggregate", 100),
         ("income", 117),
         ("release", 220),
-        ("shared", 120),
+        ("shared", 0),
         ("time", 220),
     ];
     assert_eq!(accounts, expected);
@@ -216,7 +221,8 @@ async fn book_fee(event: Envelope<FeeCharged>, uow: &mut UnitOfWork<'_, Postgres
 #[ignore = "needs PostgreSQL"]
 async fn a_renamed_consumer_keeps_its_stored_name() -> Result<(), Box<dyn std::error::Error>> {
     let pool = postgres("choosing_keys", TABLES).await;
-    let app = TestApp::start(App::new(Outbox::new("accounting", pool.clone()))).await?;
+    let app = App::new(Outbox::new("accounting", pool.clone()));
+    let app = TestApp::start(app.select_consumers(|name| name == "accounting.fees")).await?;
     app.deliver(&envelope(FeeCharged { cents: 1 })).await?;
     let stored = sqlx::query_scalar("SELECT consumer FROM inbox_message");
     let stored: Vec<String> = stored.fetch_all(&pool).await?;

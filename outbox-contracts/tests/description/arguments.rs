@@ -59,6 +59,8 @@ const DESCRIBED: &[(&str, &str, &str)] = &[
     ("value_object", "stored_as", "cents_as_text"),
 ];
 
+const STARTUP: &str = "they turn off a startup check";
+
 /// An attribute, its other arguments, and why they need no rule of their own.
 const OTHERS: &[(&str, &str, &str)] = &[
     (
@@ -66,6 +68,10 @@ const OTHERS: &[(&str, &str, &str)] = &[
         "crate require_event stored_copy unique",
         "they change only the code",
     ),
+    ("aggregate", "unordered", STARTUP),
+    ("domain_event", "standalone", STARTUP),
+    ("external_call", "without_handler", STARTUP),
+    ("saga", "unordered without_methods", STARTUP),
     ("aggregate", "persistence", "the user's SQL is unknown"),
     (
         "domain_event",

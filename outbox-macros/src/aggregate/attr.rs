@@ -21,6 +21,7 @@ const SYNTAX: Syntax = Syntax {
         "persistence = custom",
         "require_event",
         "stored_copy",
+        "unordered",
         "crate = \"::outbox_runtime\"",
     ],
     misplaced: &[hints::AGGREGATE, hints::TABLE],
@@ -83,6 +84,7 @@ pub(super) struct AggregateAttribute {
     pub(super) custom: bool,
     pub(super) requires_event: bool,
     pub(super) has_stored_copy: bool,
+    pub(super) is_unordered: bool,
     pub(super) runtime: RuntimePath,
 }
 
@@ -132,6 +134,7 @@ impl AggregateAttribute {
             custom,
             requires_event: requires_event.is_some(),
             has_stored_copy: arguments.flag("stored_copy").is_some(),
+            is_unordered: arguments.flag("unordered").is_some(),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }
     }

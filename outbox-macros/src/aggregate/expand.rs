@@ -17,6 +17,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
         type_name,
         root,
         requires_event,
+        is_unordered,
         ..
     } = aggregate;
     let (id, id_type) = (&aggregate.id.field, aggregate.id.id_type());
@@ -36,8 +37,16 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
     let facts = facts(aggregate, runtime);
     let skipped = mapping.and_then(|mapping| describe_skipped(ident, &mapping.skipped, runtime));
     let names = event_names(aggregate, runtime);
-    let raised = (!aggregate.events.is_empty())
-        .then(|| register(runtime, quote!(#runtime::RaisedEvents(#type_name, #names))));
+    let raised = quote! {
+        #runtime::RaisedEvents {
+            aggregate: #type_name,
+            events: #names,
+            is_unordered: #is_unordered,
+            file: ::core::file!(),
+            line: ::core::line!(),
+        }
+    };
+    let raised = (!aggregate.events.is_empty()).then(|| register(runtime, raised));
     let code = quote! {
         #[automatically_derived]
         impl #runtime::Aggregate for #ident {

@@ -12,6 +12,7 @@ pub(super) struct Aggregate {
     pub(super) type_name: String,
     pub(super) events: Vec<Type>,
     pub(super) requires_event: bool,
+    pub(super) is_unordered: bool,
     pub(super) id: Column,
     pub(super) root: Ident,
     /// With `stored_copy`, all fields except the root.

@@ -59,6 +59,7 @@ pub(super) fn validate(
         .filter(|&field| field != root.ident);
     Some(Aggregate {
         requires_event: attribute.requires_event,
+        is_unordered: attribute.is_unordered,
         copied: attribute.has_stored_copy.then(|| copied.cloned().collect()),
         ident: item.ident.clone(),
         type_name: attribute

@@ -17,6 +17,7 @@ const SYNTAX: Syntax = Syntax {
         "unique_across_tenants",
         "upcast_from = OrderPlacedV1",
         "serde = custom",
+        "standalone",
         "transparent",
         "crate = \"::outbox_runtime\"",
     ],
@@ -28,13 +29,14 @@ const SYNTAX: Syntax = Syntax {
 };
 
 /// The keys that describe what is stored.
-const OF_ONE_EVENT: [&str; 6] = [
+const OF_ONE_EVENT: [&str; 7] = [
     "version",
     "name",
     "key",
     "unique_across_tenants",
     "upcast_from",
     "serde",
+    "standalone",
 ];
 
 /// The arguments of the attribute.
@@ -46,6 +48,7 @@ pub(super) struct EventAttribute {
     pub(super) is_unique_across_tenants: bool,
     pub(super) upcast_from: Option<Type>,
     pub(super) custom_serde: bool,
+    pub(super) is_standalone: bool,
     /// Whether the item is an enum whose variants wrap events.
     pub(super) is_transparent: bool,
     pub(super) runtime: RuntimePath,
@@ -66,6 +69,7 @@ impl EventAttribute {
         }
         Self {
             is_transparent,
+            is_standalone: arguments.flag("standalone").is_some(),
             is_unique_across_tenants: unique.is_some(),
             version: arguments
                 .get("version")

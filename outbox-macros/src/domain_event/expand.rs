@@ -28,6 +28,9 @@ pub(super) fn expand(event: &Event, item: &Item, runtime: &RuntimePath) -> Token
         .map(|old| assertions(event, old, runtime));
     let registration = registration(event, runtime);
     let in_variants = stored_enum::register_fields(item, name, runtime);
+    let standalone = event
+        .is_standalone
+        .then(|| register(runtime, quote!(#runtime::StandaloneEvent(#name))));
     let is_unique = event.is_unique_across_tenants;
     let keyed = quote!(#runtime::KeyedEvent { name: #name, is_unique_across_tenants: #is_unique });
     let keyed = event.key.as_ref().map(|_| register(runtime, keyed));
@@ -49,6 +52,7 @@ pub(super) fn expand(event: &Event, item: &Item, runtime: &RuntimePath) -> Token
         #assertions
         #registration
         #in_variants
+        #standalone
         #keyed
         #decoder
         #facts

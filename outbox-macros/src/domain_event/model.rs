@@ -12,6 +12,7 @@ pub(super) struct Event {
     pub(super) version: u32,
     pub(super) key: Option<EventKey>,
     pub(super) is_unique_across_tenants: bool,
+    pub(super) is_standalone: bool,
     pub(super) upcast_from: Option<Type>,
 }
 

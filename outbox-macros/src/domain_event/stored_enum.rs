@@ -24,7 +24,7 @@ pub(super) fn check_variants(item: &Item, diagnostics: &Diagnostics) {
     }
 }
 
-/// Registers the events in the variants' fields, so that the start can warn about their handlers. Only rustc knows
+/// Registers the events in the variants' fields, so that the start can check their handlers. Only rustc knows
 /// whether a field is an event, so other types get an empty name.
 pub(super) fn register_fields(
     item: &Item,

@@ -123,9 +123,11 @@ fn expand(ident: &Ident, variants: &[Wrapped], runtime: &RuntimePath) -> TokenSt
         open,
     } = parts;
     let name = unraw(ident);
+    let registration = output::register(runtime, quote!(#runtime::TransparentEnum(&[#names])));
     quote! {
         const _: () = {
             #aliases
+            #registration
 
             #[automatically_derived]
             impl #runtime::EventSet for #ident {

@@ -23,6 +23,7 @@ const SYNTAX: Syntax = Syntax {
         "concurrency = 16",
         "rate_limit = \"10/s\"",
         "handler(key = \"{message_id}\")",
+        "without_handler",
         "crate = \"::outbox_runtime\"",
     ],
     misplaced: &[hints::CALL, hints::CONSUMER, hints::MESSAGE],
@@ -59,6 +60,7 @@ pub(super) struct CallAttribute {
     pub(super) spacing: Option<i64>,
     /// The arguments in `handler(..)`.
     pub(super) handler: Option<TokenStream>,
+    pub(super) needs_handler: bool,
     pub(super) runtime: RuntimePath,
 }
 
@@ -93,6 +95,7 @@ impl CallAttribute {
                     true => Some(quote_spanned!(argument.key.span()=> key = "{message_id}")),
                     false => argument.list(diagnostics),
                 }),
+            needs_handler: arguments.flag("without_handler").is_none(),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }
     }

@@ -48,10 +48,9 @@ pub(super) fn expand(call: &ExternalCall, runtime: &RuntimePath) -> TokenStream 
     };
     let rust_name = unraw(ident);
     let function = quote!(::core::concat!(::core::module_path!(), "::", #rust_name));
-    let declaration = register(
-        runtime,
-        quote!(#runtime::DeclaredCall { function: #function, file: ::core::file!(), line: ::core::line!() }),
-    );
+    let declaration = call
+        .needs_handler
+        .then(|| declaration(call, &function, runtime));
     let facts = describe(
         runtime,
         &rust_name,
@@ -88,6 +87,27 @@ pub(super) fn expand(call: &ExternalCall, runtime: &RuntimePath) -> TokenStream 
             }
         };
     }
+}
+
+/// Registers the call, so that the app can report a missing handler.
+fn declaration(call: &ExternalCall, function: &TokenStream, runtime: &RuntimePath) -> TokenStream {
+    let ExternalCall { name, event, .. } = call;
+    register(
+        runtime,
+        quote! {
+            #runtime::DeclaredCall {
+                name: #name,
+                event_type: {
+                    #[allow(unused_imports)]
+                    use #runtime::NotAnEvent as _;
+                    #runtime::DeclaredEvent::<#event>::NAME
+                },
+                function: #function,
+                file: ::core::file!(),
+                line: ::core::line!(),
+            }
+        },
+    )
 }
 
 /// A `Request` around the expression that `result` returns for the arguments.

@@ -14,6 +14,8 @@ pub(super) struct ExternalCall {
     pub(super) concurrency: usize,
     /// The microseconds between two requests.
     pub(super) spacing: Option<i64>,
+    /// Whether the program must have a handler for it.
+    pub(super) needs_handler: bool,
     pub(super) event: Type,
     /// Whether the second argument is the `Call`.
     pub(super) takes_call: bool,

@@ -60,6 +60,7 @@ pub(super) fn validate(
         timeout: attribute.timeout?,
         concurrency: attribute.concurrency?,
         spacing: attribute.spacing,
+        needs_handler: attribute.needs_handler,
         event,
         takes_call,
         states,

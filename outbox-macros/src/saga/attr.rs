@@ -20,6 +20,7 @@ const STATE: Syntax = Syntax {
         "events(StockWanted, PaymentWanted)",
         "version = 1",
         "upcast_from = FulfilmentV1",
+        "without_methods",
         "crate = \"::outbox_runtime\"",
     ],
     misplaced: &[
@@ -41,6 +42,7 @@ const SAGA: Syntax = Syntax {
         "without_start = ignore",
         "wait_for_start = \"10m\"",
         "restartable = true",
+        "unordered",
         "unique_across_tenants",
         "without_tenant",
         "crate = \"::outbox_runtime\"",
@@ -97,6 +99,7 @@ pub(super) struct StateAttribute {
     /// `None` after an error.
     pub(super) version: Option<u32>,
     pub(super) upcast_from: Option<Type>,
+    pub(super) needs_methods: bool,
     pub(super) runtime: RuntimePath,
 }
 
@@ -117,6 +120,7 @@ impl StateAttribute {
                 None => arguments.is_missing("version").then_some(1),
             },
             upcast_from: ty("upcast_from"),
+            needs_methods: arguments.flag("without_methods").is_none(),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }
     }
@@ -134,6 +138,7 @@ pub(super) struct SagaAttribute {
     /// How long an event waits for the start before it is ignored.
     pub(super) ignores_without_start: Option<Duration>,
     pub(super) is_restartable: bool,
+    pub(super) is_unordered: bool,
     pub(super) is_unique_across_tenants: bool,
     pub(super) needs_tenant: bool,
     pub(super) runtime: RuntimePath,
@@ -174,6 +179,7 @@ impl SagaAttribute {
                 .get("restartable")
                 .and_then(|argument| argument.assigned::<LitBool>(diagnostics, "`true` or `false`"))
                 .is_some_and(|literal| literal.value),
+            is_unordered: arguments.flag("unordered").is_some(),
             is_unique_across_tenants: arguments.flag("unique_across_tenants").is_some(),
             needs_tenant: without_tenant.is_none(),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use proc_macro2::{TokenStream, TokenTree};
 use syn::parse::{ParseStream, Parser};
 use syn::punctuated::Punctuated;
-use syn::{Block, Expr, Ident, Pat, Path, Stmt, Token};
+use syn::{Block, Expr, Ident, Pat, Path, Stmt, Token, Type};
 
 use crate::item::unraw;
 
@@ -54,8 +54,8 @@ fn undos_in_scope(body: TokenStream, mut locals: Locals) -> Vec<(String, String)
     while let [token, after @ ..] = rest {
         if let TokenTree::Group(group) = token {
             found.extend(undos_in_scope(group.stream(), locals.clone()));
-        } else if let Some((name, value)) = binding(rest) {
-            locals.insert(name, type_name(&value, &locals));
+        } else if let Some((name, type_name)) = binding(rest, &locals) {
+            locals.insert(name, type_name);
         } else if let [request, undo] = call(rest, &["raise_with_undo"]).as_slice() {
             found.extend(type_name(request, &locals).zip(type_name(undo, &locals)));
         }
@@ -80,8 +80,8 @@ fn call(tokens: &[TokenTree], methods: &[&str]) -> Vec<Expr> {
     }
 }
 
-/// The name and the value, if the tokens begin with `let name = value;`.
-fn binding(tokens: &[TokenTree]) -> Option<(Ident, Expr)> {
+/// The variable and its type name, if the tokens begin with `let name = value;` or `let name: Type = value;`.
+fn binding(tokens: &[TokenTree], locals: &Locals) -> Option<(Ident, Option<String>)> {
     if !matches!(tokens.first(), Some(TokenTree::Ident(keyword)) if keyword == "let") {
         return None;
     }
@@ -89,14 +89,18 @@ fn binding(tokens: &[TokenTree]) -> Option<(Ident, Expr)> {
     let Ok((Stmt::Local(local), _)) = split.parse2(tokens.iter().cloned().collect()) else {
         return None;
     };
-    let pattern = match local.pat {
-        Pat::Type(typed) => *typed.pat,
-        other => other,
+    let (pattern, declared) = match local.pat {
+        Pat::Type(typed) => (*typed.pat, Some(*typed.ty)),
+        other => (other, None),
     };
-    match pattern {
-        Pat::Ident(pattern) => Some((pattern.ident, *local.init?.expr)),
-        _ => None,
-    }
+    let Pat::Ident(pattern) = pattern else {
+        return None;
+    };
+    let name = match declared {
+        Some(Type::Path(declared)) => type_in(&declared.path),
+        _ => local.init.and_then(|init| type_name(&init.expr, locals)),
+    };
+    Some((pattern.ident, name))
 }
 
 fn type_name(value: &Expr, locals: &Locals) -> Option<String> {
@@ -107,6 +111,7 @@ fn type_name(value: &Expr, locals: &Locals) -> Option<String> {
         Expr::Struct(literal) => type_in(&literal.path),
         Expr::Path(path) => type_in(&path.path),
         Expr::Call(call) => type_name(&call.func, locals),
+        Expr::MethodCall(call) if call.method == "clone" => type_name(&call.receiver, locals),
         _ => None,
     }
 }

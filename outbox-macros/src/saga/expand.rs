@@ -135,6 +135,7 @@ fn registration(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
     let undos = saga
         .undos
         .iter()
+        .filter(|_| !attribute.is_unordered)
         .map(|(request, undo)| quote!((#request, #undo)));
     quote! {
         #runtime::SagaRegistration {
@@ -154,6 +155,8 @@ fn registration(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
             states: __states,
             timeouts: &[#(#timeouts),*],
             undos: &[#(#undos),*],
+            file: ::core::file!(),
+            line: ::core::line!(),
         }
     }
 }

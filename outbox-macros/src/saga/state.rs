@@ -161,7 +161,7 @@ fn expand(ident: &Ident, item: &Item, attribute: &StateAttribute) -> TokenStream
             impl #runtime::SagaRaises<#event> for #ident {}
         }
     });
-    let declaration = declaration(ident, item, old, runtime);
+    let declaration = declaration(ident, item, attribute);
     quote! {
         #[automatically_derived]
         impl #runtime::SagaState for #ident {
@@ -181,12 +181,13 @@ fn expand(ident: &Ident, item: &Item, attribute: &StateAttribute) -> TokenStream
 }
 
 /// Registers the state, so that the app can report a missing `#[saga]` on its `impl`.
-fn declaration(
-    ident: &Ident,
-    item: &Item,
-    old: Option<&Type>,
-    runtime: &RuntimePath,
-) -> TokenStream {
+fn declaration(ident: &Ident, item: &Item, attribute: &StateAttribute) -> TokenStream {
+    let StateAttribute {
+        upcast_from: old,
+        needs_methods,
+        runtime,
+        ..
+    } = attribute;
     let rust_name = unraw(ident);
     let upcast_from = match old {
         Some(old) => quote!(::core::option::Option::Some(::core::any::TypeId::of::<#old>)),
@@ -207,6 +208,7 @@ fn declaration(
             #runtime::DeclaredSaga {
                 state: ::core::any::TypeId::of::<#ident>,
                 upcast_from: #upcast_from,
+                needs_methods: #needs_methods,
                 has_methods: {
                     #[allow(unused_imports)]
                     use #runtime::WithoutMethods as _;

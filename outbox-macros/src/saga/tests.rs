@@ -107,6 +107,13 @@ fn compensations_are_found_in_literals_constructors_and_variables() {
         let undo = unknown();
         saga.raise_with_undo(E, undo);
         saga.raise_with_undo(F, Self::undo());
+        let request = G { id };
+        let undo: events::H = self.undo();
+        saga.raise_with_undo(request.clone(), undo);
     });
-    assert_eq!(found, [("A".into(), "B".into()), ("C".into(), "D".into())]);
+    let expected = [("A", "B"), ("C", "D"), ("G", "H")];
+    assert_eq!(
+        found,
+        expected.map(|(one, other)| (one.into(), other.into()))
+    );
 }

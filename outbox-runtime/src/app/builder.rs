@@ -5,6 +5,7 @@ pub(crate) mod facts;
 mod recurring;
 mod retention;
 mod start;
+mod work;
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -19,7 +20,7 @@ use super::running::{APP, RunningApp};
 use super::signal::shutdown_signal;
 #[cfg(feature = "metrics")]
 use super::tasks::sampling;
-use crate::broker::{Broker, Publisher, StartingApp, Subscriber};
+use crate::broker::{Broker, Publisher, Routing, StartingApp, Subscriber};
 use crate::domain::Aggregate;
 use crate::handler::{HandlerRegistration, States};
 use crate::health::HealthHandle;
@@ -31,6 +32,8 @@ use crate::store::Backend;
 use crate::unit_of_work::Outbox;
 
 const DEFAULT_SHUTDOWN_DEADLINE: Duration = Duration::from_secs(30);
+
+type WantedConsumers = Arc<dyn Fn(&str) -> bool + Send + Sync>;
 
 /// Runs the relay, the consumers and the retention of a service.
 ///
@@ -79,7 +82,10 @@ struct Setup {
     retention: Option<Retention>,
     states: States,
     selection: Selection,
-    has_default_selection: bool,
+    /// The argument of `select_consumers`.
+    wanted: Option<WantedConsumers>,
+    /// The routing of the broker that the test kit has replaced.
+    replaced_routing: Option<Routing>,
     unchecked_tables: BTreeSet<&'static str>,
     deadline: Duration,
     health: HealthHandle,
@@ -110,7 +116,8 @@ impl<DB: Backend> App<DB> {
             retention: None,
             states: States::default(),
             selection: Box::new(|_| true),
-            has_default_selection: true,
+            wanted: None,
+            replaced_routing: None,
             unchecked_tables: BTreeSet::new(),
             deadline: DEFAULT_SHUTDOWN_DEADLINE,
             health,
@@ -227,13 +234,14 @@ impl<DB: Backend> App<DB> {
         mut self,
         wanted: impl Fn(&str) -> bool + Send + Sync + 'static,
     ) -> Self {
+        let wanted: WantedConsumers = Arc::new(wanted);
+        self.setup.wanted = Some(Arc::clone(&wanted));
         self.setup.selection =
             Box::new(move |handler: &HandlerRegistration| wanted(handler.consumer));
-        self.setup.has_default_selection = false;
         self
     }
 
-    /// Skips the startup check of the table of `A`. Use it if the table is in the database of another service.
+    /// Skips the startup checks of the table and the topics of `A`. Use it if the table is in the database of another service.
     #[must_use]
     pub fn without_table_check<A: Aggregate>(mut self) -> Self {
         self.setup.unchecked_tables.insert(A::TYPE);
@@ -270,6 +278,7 @@ impl<DB: Backend> App<DB> {
     /// For the test kit: runs the app with a broker in this process. Also returns the names of its sagas.
     #[cfg(feature = "testing")]
     pub(crate) fn for_tests(mut self, broker: impl Broker + 'static) -> (Vec<&'static str>, Self) {
+        self.setup.replaced_routing = self.setup.routing();
         (self.setup.with_relay, self.setup.debezium_slot) = (true, None);
         #[cfg(feature = "sqlx-postgres-wal")]
         self.setup.relay_options.wal.take();

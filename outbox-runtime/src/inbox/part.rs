@@ -38,8 +38,6 @@ pub(crate) struct ConsumerPart {
     source: Source,
     pub(crate) states: Arc<States>,
     pub(crate) selection: Selection,
-    /// Whether an app has already logged the warnings about the handlers.
-    pub(crate) is_part_of_app: bool,
     /// The release for which this program stands in a test.
     pub(crate) release: Option<String>,
     pub(crate) options: ConsumerOptions,
@@ -58,7 +56,6 @@ impl ConsumerPart {
             typed,
             states: Arc::default(),
             selection: Box::new(|_| true),
-            is_part_of_app: false,
             release: None,
             options: ConsumerOptions::default(),
             health: HealthHandle::default(),
@@ -94,9 +91,6 @@ impl ConsumerPart {
             report_subscribed(&self.health);
             stop.cancelled().await;
             return Ok(());
-        }
-        if !self.is_part_of_app {
-            handlers.warn_about_keys();
         }
         let Some((handlers, list)) = self.register(&handlers, &stop).await? else {
             return Ok(());

@@ -165,8 +165,13 @@ pub struct SagaRegistration {
     pub states: fn() -> Vec<StateRequirement>,
     /// The name of each timeout, and its former names.
     pub timeouts: &'static [(&'static str, &'static [&'static str])],
-    /// The names of the Rust types of requests and their compensations, as far as the macro recognises them.
+    /// The names of the Rust types of requests and their compensations, as far as the macro recognises them. Empty with
+    /// `unordered`.
     pub undos: &'static [(&'static str, &'static str)],
+    /// The source file.
+    pub file: &'static str,
+    /// The line in the source file.
+    pub line: u32,
 }
 
 impl SagaRegistration {

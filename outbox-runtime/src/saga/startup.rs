@@ -1,13 +1,12 @@
 //! Warnings at startup. They are not errors, because another release may continue these sagas.
 
-use std::collections::BTreeSet;
 use std::time::Duration;
 
 use tracing::warn;
 
 use super::definition::SagaRegistration;
 use super::raised::has_lost_handlers;
-use crate::handler::{EventRegistration, HandlerRegistration};
+use crate::handler::HandlerRegistration;
 use crate::service::Service;
 use crate::store::{ConsumerList, Error, PIVOT, SagaFilter, SagaStatus};
 
@@ -17,9 +16,8 @@ const MAX_CHECKED: i64 = 100_000;
 const SEEN_INTERVAL: Duration = Duration::from_hours(1);
 const CHECKING: &str = "checking the running sagas";
 
-/// Warns about running sagas that can't continue, and about compensations that can overtake their requests.
+/// Warns about running sagas that can't continue.
 pub(crate) async fn warn_about_sagas(service: &Service) -> Result<(), Error> {
-    SagaRegistration::all().for_each(warn_about_undos);
     let (mut connection, store) = (service.connection().await?, &*service.store);
     let kinds = store
         .saga_kinds(&mut *connection, MAX_CHECKED)
@@ -115,28 +113,4 @@ fn find_problems(list: &ConsumerList, saga: &str, version: i64, timeouts: &str) 
         )
     });
     state.into_iter().chain(timeouts).collect()
-}
-
-fn warn_about_undos(saga: &SagaRegistration) {
-    for &(request, compensation) in saga.undos {
-        let (of_request, of_undo) = (consumers_of(request), consumers_of(compensation));
-        if !of_request.is_empty() && !of_undo.is_empty() && of_request.is_disjoint(&of_undo) {
-            warn!(
-                saga = saga.name,
-                request,
-                compensation,
-                "a compensation can overtake its request; give their handlers the same `consumer`"
-            );
-        }
-    }
-}
-
-/// The consumers in this program for the events whose Rust type has this name.
-fn consumers_of(type_name: &str) -> BTreeSet<&'static str> {
-    let events = EventRegistration::all()
-        .filter(|event| event.rust_type.rsplit("::").next() == Some(type_name));
-    let handlers = events.flat_map(|event| {
-        HandlerRegistration::all().filter(|handler| handler.event_type == event.name)
-    });
-    handlers.map(|handler| handler.consumer).collect()
 }

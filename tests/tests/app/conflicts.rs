@@ -2,25 +2,13 @@
 
 use std::time::Duration;
 
-use outbox_runtime::Message;
-use outbox_runtime::broker::{PublishError, Publisher, Routing};
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::Account;
 use outbox_tests::{Fixture, Log};
-use serde_json::{Value, json};
 use sqlx::Sqlite;
 
 #[domain_event(version = 1)]
 struct Sown {}
-
-#[domain_event(version = 1)]
-struct Harvested {}
-
-#[aggregate(persistence = custom, events(Sown, Harvested))]
-struct Field {
-    id: i64,
-    root: AggregateRoot,
-}
 
 #[external_call(name = "conflicts.operator", on_unknown = operator, timeout = "1m", handler)]
 async fn careful(_: &Sown, _: &Call) -> Result<(), CallError> {
@@ -35,20 +23,6 @@ async fn quick(_: &Sown, _: &Call) -> Result<(), CallError> {
 #[external_call(name = "conflicts.repeat", on_unknown = repeat, timeout = "1m", handler)]
 async fn repeated(_: &Sown) -> Result<(), CallError> {
     Ok(())
-}
-
-/// A publisher with these topics.
-struct Routed(Value);
-
-#[async_trait::async_trait]
-impl Publisher for Routed {
-    async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
-        messages.iter().map(|_| Ok(())).collect()
-    }
-
-    fn routing(&self) -> Option<Routing> {
-        serde_json::from_value(json!({ "namespace": "farm", "topics": self.0 })).unwrap()
-    }
 }
 
 /// The lines with `part` that the start of an app logs.
@@ -71,25 +45,6 @@ async fn warnings(part: &str, configure: impl FnOnce(App<Sqlite>) -> App<Sqlite>
         .lines()
         .filter(|line| line.contains("WARN") && line.contains(part));
     lines.map(str::to_owned).collect()
-}
-
-#[tokio::test]
-async fn an_aggregate_in_several_topics_is_named() {
-    for (topics, count) in [
-        (json!({}), 0),
-        (json!({ "Sown": "fields", "Harvested": "fields" }), 0),
-        (json!({ "Sown": "fields" }), 1),
-        (json!({ "Sown": "spring", "Harvested": "autumn" }), 1),
-    ] {
-        let found = warnings("several topics", |app| {
-            app.publisher(Routed(topics)).without_consumers()
-        })
-        .await;
-        assert!(
-            found.len() == count && found.iter().all(|line| line.contains("Field")),
-            "{found:?}"
-        );
-    }
 }
 
 #[tokio::test]

@@ -1,4 +1,4 @@
-//! Enums that wrap events, and the warnings about handlers that never get their event.
+//! Enums that wrap events, and the warning about a handler of an old version.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -14,7 +14,7 @@ on_each_database!(
     the_wrapped_event_is_scheduled_and_keeps_its_business_key,
     a_handler_of_an_enum_has_slices_and_final_failures,
     a_missing_state_is_one_problem,
-    the_start_names_handlers_that_never_get_their_event,
+    the_start_names_a_handler_of_an_old_version,
 );
 
 #[domain_event(version = 1, name = "item.planned")]
@@ -213,41 +213,6 @@ async fn a_missing_state_is_one_problem<DB: TestDatabase>(fixture: Fixture<DB>) 
     assert!(problems[0].message().contains("project` needs a state"));
 }
 
-#[domain_event(version = 1, name = "task.opened")]
-struct Opened {}
-
-#[domain_event(version = 1, name = "task.closed")]
-struct Closed {}
-
-#[domain_event(version = 1, name = "task.changed")]
-enum StoredAsOne {
-    Opened { event: Box<Opened>, note: String },
-    Closed(Closed),
-    Nested(Vec<Self>),
-}
-
-#[domain_event(transparent)]
-enum TaskEvent {
-    #[allow(dead_code)]
-    Closed(Closed),
-}
-
-#[aggregate(persistence = custom, events(StoredAsOne, TaskEvent))]
-struct Task {
-    id: i64,
-    root: AggregateRoot,
-}
-
-#[idempotent_handler(consumer = "enums.lost.inner", key = "{message_id}")]
-async fn never_runs<DB: Backend>(_: &Opened, _: &mut UnitOfWork<'_, DB>) -> Result<()> {
-    Ok(())
-}
-
-#[idempotent_handler(consumer = "enums.lost.declared", key = "{message_id}")]
-async fn is_declared<DB: Backend>(_: &Closed, _: &mut UnitOfWork<'_, DB>) -> Result<()> {
-    Ok(())
-}
-
 #[idempotent_handler(consumer = "enums.lost.old", key = "{message_id}")]
 async fn stays_behind<DB: Backend>(_: &PlannedV1, _: &mut UnitOfWork<'_, DB>) -> Result<()> {
     Ok(())
@@ -263,21 +228,14 @@ async fn takes_new<DB: Backend>(_: &Planned, _: &mut UnitOfWork<'_, DB>) -> Resu
     Ok(())
 }
 
-async fn the_start_names_handlers_that_never_get_their_event<DB: TestDatabase>(
-    fixture: Fixture<DB>,
-) {
+async fn the_start_names_a_handler_of_an_old_version<DB: TestDatabase>(fixture: Fixture<DB>) {
     let (log, _guard) = Log::record();
     let app = app(&fixture, "enums.lost.").database_broker();
     app.start().await.unwrap().shutdown().await.unwrap();
     let text = log.text();
     let is_own = |line: &&str| line.contains("WARN") && line.contains("app/event_enums.rs");
     let warnings = Vec::from_iter(text.lines().filter(is_own));
-    let expected = [
-        "never_runs` does not run for task.opened inside of task.changed",
-        "stays_behind` accepts item.planned only up to v1, but this program has v2",
-    ];
-    assert_eq!(warnings.len(), expected.len(), "{text}");
-    for (warning, expected) in warnings.iter().zip(expected) {
-        assert!(warning.contains(expected), "{warning}");
-    }
+    let expected = "stays_behind` accepts item.planned only up to v1, but this program has v2";
+    assert_eq!(warnings.len(), 1, "{text}");
+    assert!(warnings[0].contains(expected), "{text}");
 }

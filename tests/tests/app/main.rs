@@ -13,6 +13,7 @@
 mod conflicts;
 mod event_enums;
 mod life;
+mod refusals;
 mod repairs;
 mod republish;
 mod retention;
@@ -20,5 +21,4 @@ mod states;
 mod stored_values;
 mod testing;
 mod unique_ids;
-mod unused;
 mod without_logger;

@@ -167,19 +167,6 @@ async fn unreadable_sagas_wait_until_a_release_reads_them<DB: TestDatabase>(fixt
     assert_eq!(fixture.number(VOTES).await, 101);
 }
 
-#[idempotent_handler(consumer = "reserve", key = "{message_id}")]
-async fn reserve<DB: Backend>(_: Envelope<StockWanted>, _: &mut UnitOfWork<'_, DB>) -> Result<()> {
-    Ok(())
-}
-
-#[idempotent_handler(consumer = "release", key = "{message_id}")]
-async fn release<DB: Backend>(
-    _: Envelope<StockReturnWanted>,
-    _: &mut UnitOfWork<'_, DB>,
-) -> Result<()> {
-    Ok(())
-}
-
 async fn startup_reports_what_can_not_continue<DB: TestDatabase>(fixture: Fixture<DB>) {
     let rows = "INSERT INTO inbox_saga (key, saga, id, status, state_version, timeouts) VALUES \
                 ('a', 'gone', '1', 'running', 1, ''), ('b', 'order', '1', 'running', 7, 'not_paid'), \
@@ -197,7 +184,6 @@ async fn startup_reports_what_can_not_continue<DB: TestDatabase>(fixture: Fixtur
         "no running program has this saga",
         "the state v",
         "has no timeout",
-        "can overtake",
     ] {
         assert_eq!(text.matches(part).count(), 1, "{part}: {text}");
     }

@@ -60,7 +60,7 @@ fn done<DB: Backend>(uow: &mut UnitOfWork<'_, DB>, what: &str) -> Result<()> {
 #[saga(id = i64, events(PaymentWanted, Refunded))]
 struct Fulfilment {}
 
-#[saga(consumer = "shop.saga", correlate = order)]
+#[saga(consumer = "shop.saga", correlate = order, unordered)]
 impl Fulfilment {
     fn placed(_: &Placed, saga: &mut SagaContext<Self>) -> Self {
         let order = saga.id();

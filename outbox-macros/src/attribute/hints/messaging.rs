@@ -163,6 +163,10 @@ pub(crate) const CALL: Hints = &[
         "write `rate_limit` with the requests of all instances, such as `rate_limit = \"10/s\"`",
     ),
     (
+        "expires_after expires ttl max_age",
+        "a call does not expire; write `expires_after` on a handler that raises an event, and make the call for that event",
+    ),
+    (
         "burst",
         "the burst is two requests and those of half a second; choose a `rate_limit` that leaves room for it",
     ),
@@ -197,12 +201,12 @@ pub(crate) const CALL: Hints = &[
 ];
 
 pub(crate) const SAGA_STATE: Hints = &[(
-    "consumer correlate overdue_after after_end without_start wait_for_start restartable unique_across_tenants without_tenant",
+    "consumer correlate overdue_after after_end without_start wait_for_start restartable unordered unique_across_tenants without_tenant",
     "move it to `#[saga(...)]` on the `impl`",
 )];
 
 pub(crate) const SAGA_IMPL: Hints = &[(
-    "id events version upcast_from",
+    "id events version upcast_from without_methods",
     "move it to `#[saga(...)]` on the struct",
 )];
 

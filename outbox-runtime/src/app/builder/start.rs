@@ -8,15 +8,14 @@ use futures_util::future::BoxFuture;
 use super::Setup;
 use super::brokers::BrokerPair;
 use crate::app::checks;
-use crate::app::checks::unreachable::warn_about_unreachable;
-use crate::app::checks::unused::warn_about_unused;
+use crate::app::checks::unreachable::warn_about_versions;
 use crate::app::checks::{conflicts, debezium, moved_consumers, stored_values, tenants};
 use crate::app::error::AppError;
 use crate::app::running::{AppParts, RunningApp};
 use crate::app::tasks::broker_check::CheckedBroker;
 #[cfg(feature = "metrics")]
 use crate::app::tasks::sampling::Sampler;
-use crate::broker::{DatabaseBroker, Publisher};
+use crate::broker::DatabaseBroker;
 use crate::error::error_text::NO_PREPARED_STATEMENTS;
 use crate::error::problem::Problem;
 use crate::inbox::{Announcement, ConsumerPart, Handlers, Source, register_program};
@@ -68,8 +67,7 @@ impl Setup {
                 .map_err(AppError::of_registration)?;
         }
         if let (Some(_), Ok(handlers), Some(broker)) = (group, &mut handlers, &self.subscriber) {
-            handlers.warn_about_keys();
-            warn_about_unreachable(handlers);
+            warn_about_versions(handlers);
             conflicts::warn_about_timeouts(handlers, grace);
             if let Some(broker) = pair.database_subscriber {
                 moved_consumers::warn_about_moves(&self.service, handlers, broker).await;
@@ -86,7 +84,6 @@ impl Setup {
             self.announce(&pair).await;
         }
         let serves_own_inbox = pair.serves_own_inbox;
-        warn_about_unused();
         checks::warn_about_unknown_events(&self.service)
             .await
             .map_err(AppError::Database)?;
@@ -112,9 +109,8 @@ impl Setup {
             .publisher
             .as_ref()
             .filter(|_| self.debezium_slot.is_none());
-        let routing = publisher.and_then(Publisher::routing);
+        let routing = self.routing();
         if let Some(routing) = &routing {
-            conflicts::warn_about_topics(routing);
             self.service.store_app_routing(routing).await;
         }
         let brokers = CheckedBroker::all(
@@ -137,7 +133,6 @@ impl Setup {
             let options = self.consumer_options.shutdown_deadline(grace);
             (consumer.options, consumer.health) = (options, self.health.clone());
             (consumer.states, consumer.selection) = (Arc::new(self.states), self.selection);
-            consumer.is_part_of_app = true;
             consumer
         });
         let mut relay = match (self.debezium_slot, self.publisher) {
@@ -196,7 +191,7 @@ impl Setup {
             broker.expect_elsewhere(group);
         }
         // A program with the aggregates of other services usually has their handlers too.
-        let is_doubtful = self.has_default_selection && !self.unchecked_tables.is_empty();
+        let is_doubtful = self.wanted.is_none() && !self.unchecked_tables.is_empty();
         handlers.make(&self.service, group, is_doubtful).await;
     }
 
@@ -231,6 +226,7 @@ impl Setup {
         if self.with_consumers {
             problems.extend(self.check_handlers(handlers));
         }
+        problems.extend(self.check_work(handlers.as_ref().ok()));
         let in_database = self
             .check_database(group.and(handlers.as_ref().ok()), tables)
             .await;

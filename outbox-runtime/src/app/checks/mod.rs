@@ -1,8 +1,10 @@
 //! The checks at startup.
 
-pub(crate) mod conflicts;
+pub(super) mod conflicts;
 pub(super) mod debezium;
+pub(super) mod keys;
 pub(super) mod moved_consumers;
+pub(crate) mod order;
 pub(super) mod stored_values;
 pub(super) mod tables;
 pub(super) mod tenants;

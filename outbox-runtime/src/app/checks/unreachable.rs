@@ -1,13 +1,12 @@
-//! Warnings about handlers that compile and start, but never get the event that their program raises.
-//!
-//! They are not errors, because another service may publish the event in the form that the handler takes.
+//! Finds handlers that never get the event that their program raises.
 
 use std::collections::BTreeSet;
 
-use super::conflicts::RaisedEvents;
+use super::order::RaisedEvents;
 use crate::error::problem::Problem;
 use crate::handler::{EventRegistration, HandlerRegistration};
 use crate::inbox::Handlers;
+use crate::saga::definition::SagaRegistration;
 
 /// The name of an enum that is stored as one event, and the events in the fields of its variants.
 /// `#[domain_event]` registers it.
@@ -16,29 +15,60 @@ pub struct EventsInVariants(pub &'static str, pub &'static [&'static str]);
 
 inventory::collect!(EventsInVariants);
 
-pub(in crate::app) fn warn_about_unreachable(handlers: &Handlers) {
-    let problems = handlers.registrations().flat_map(|handler| {
-        let messages = [inside_another_event(handler), on_old_version(handler)];
-        let at = move |message| Problem::at(handler.file, handler.line, message).to_string();
-        messages.into_iter().flatten().map(at)
+/// The events in the variants of an enum with `transparent`. `#[domain_event]` registers it.
+#[derive(Debug)]
+pub struct TransparentEnum(pub &'static [&'static str]);
+
+inventory::collect!(TransparentEnum);
+
+/// The name of an event with `standalone`. `#[domain_event]` registers it.
+#[derive(Debug)]
+pub struct StandaloneEvent(pub &'static str);
+
+inventory::collect!(StandaloneEvent);
+
+/// Reports handlers of an event that the program raises only inside of a stored enum. A consumer that also handles the
+/// enum misses nothing.
+pub(in crate::app) fn check_enums(handlers: &Handlers) -> impl Iterator<Item = Problem> {
+    handlers.registrations().filter_map(|handler| {
+        let (function, name) = (handler.function, handler.event_type);
+        let enums = inventory::iter::<EventsInVariants>.into_iter();
+        let around = enums.filter(|one| one.1.contains(&name)).map(|one| one.0);
+        let missed = around.filter(|outer| !handlers.has(handler.consumer, outer));
+        let outer = missed.filter(|outer| !is_raised_alone(name, outer)).min()?;
+        let message = format!(
+            "the handler `{function}` does not run for {name} inside of {outer}, because that enum is stored as one \
+             event; handle the enum, or make it `transparent` (see `reference/events.md#enums` in the book). If {name} \
+             is also raised on its own, add `standalone` to its `#[domain_event]`"
+        );
+        Some(Problem::at(handler.file, handler.line, message))
+    })
+}
+
+/// What a unit of work raises is declared nowhere. So a transparent enum counts as a sign, unless the program is known
+/// to raise the stored enum `outer`.
+fn is_raised_alone(name: &str, outer: &str) -> bool {
+    let mut standalone = inventory::iter::<StandaloneEvent>.into_iter();
+    let mut transparent = inventory::iter::<TransparentEnum>.into_iter();
+    standalone.any(|one| one.0 == name)
+        || is_declared(name)
+        || (transparent.any(|one| one.0.contains(&name)) && !is_declared(outer))
+}
+
+/// Whether an aggregate or a saga has the event in its `events(..)`.
+fn is_declared(name: &str) -> bool {
+    RaisedEvents::aggregates_of(name).next().is_some()
+        || SagaRegistration::all().any(|saga| saga.events.contains(&name))
+}
+
+/// It is a warning and not an error, because the events wait for a release that handles them.
+pub(in crate::app) fn warn_about_versions(handlers: &Handlers) {
+    let problems = handlers.registrations().filter_map(|handler| {
+        Some(Problem::at(handler.file, handler.line, on_old_version(handler)?).to_string())
     });
     for problem in BTreeSet::from_iter(problems) {
         tracing::warn!("{problem}");
     }
-}
-
-fn inside_another_event(handler: &HandlerRegistration) -> Option<String> {
-    let (function, name) = (handler.function, handler.event_type);
-    let mut enums = inventory::iter::<EventsInVariants>.into_iter();
-    let outer = enums.find(|one| one.0 != name && one.1.contains(&name))?.0;
-    let mut aggregates = inventory::iter::<RaisedEvents>.into_iter();
-    let is_declared = aggregates.any(|one| one.names().any(|declared| declared == name));
-    (!is_declared).then(|| {
-        format!(
-            "the handler `{function}` does not run for {name} inside of {outer}, because that enum is stored as one \
-             event; handle the enum, or see `reference/events.md#enums` in the book for `#[domain_event(transparent)]`"
-        )
-    })
 }
 
 /// Handlers that are not selected count too, because another process runs them.

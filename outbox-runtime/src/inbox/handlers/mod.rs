@@ -8,8 +8,6 @@ mod renames;
 use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use tracing::warn;
-
 pub(crate) use self::known_consumers::KnownConsumers;
 pub(crate) use self::missing_handlers::{MissingHandlers, check_renamed, missing_consumers};
 pub(crate) use self::release::hash_executable;
@@ -155,16 +153,6 @@ impl Handlers {
         // The stricter one wins.
         starts.sort_by_key(|(_, start)| *start == Start::Beginning);
         starts.into_iter().collect()
-    }
-
-    /// Warns about handlers of a consumer that have one key template for different events.
-    pub(crate) fn warn_about_keys(&self) {
-        let all: Vec<_> = self.registrations().collect();
-        for (n, one) in all.iter().enumerate() {
-            for problem in all.iter().take(n).filter_map(|other| same_key(one, other)) {
-                warn!("{problem}");
-            }
-        }
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -327,23 +315,6 @@ fn overlap(registration: &HandlerRegistration, other: &HandlerRegistration) -> O
         other.versions.1,
     );
     Some(at(registration, problem))
-}
-
-/// Returns a problem if the events of two handlers would count as duplicates of each other.
-fn same_key(one: &HandlerRegistration, other: &HandlerRegistration) -> Option<Problem> {
-    let (key, other_key) = one.template.zip(other.template)?;
-    let collides = one.consumer == other.consumer
-        && one.event_type != other.event_type
-        && key.text == other_key.text
-        && (key.can_collide || other_key.can_collide);
-    collides.then(|| {
-        let problem = format!(
-            "the handlers `{}` and `{}` of the consumer `{}` have the same key `{}`, so {} and {} count as duplicates \
-             of each other; change one key, or add `shared_key` to both if you mean it",
-            one.function, other.function, one.consumer, key.text, one.event_type, other.event_type
-        );
-        at(one, problem)
-    })
 }
 
 /// Returns a problem if the calls of two handlers have one name, because one could get the answer to the other. Only

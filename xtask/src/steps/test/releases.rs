@@ -55,6 +55,11 @@ const UPGRADE_STEPS: &[[&str; 3]] = &[
         r#""sqlite""#,
         r#""sqlx-sqlite""#,
     ],
+    [
+        "book/listings/tests/choosing_keys.rs",
+        r#"consumer = "shared","#,
+        r#"consumer = "shared", shared_key,"#,
+    ],
 ];
 
 /// Files that are no programs of users. The first only speeds up builds, and the second compares a page with private fields.

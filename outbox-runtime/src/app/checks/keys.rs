@@ -11,7 +11,7 @@ use crate::inbox::Handlers;
 pub(in crate::app) fn check_keys(handlers: &Handlers, ticks: &BTreeSet<&str>) -> Vec<Problem> {
     let all = handlers.registrations();
     let mut all = Vec::from_iter(all.filter(|one| !ticks.contains(one.event_type)));
-    all.sort_by_key(|one| (one.file, one.line));
+    all.sort_by_key(|one| (one.file, one.line, one.event_type));
     let problems = all.iter().enumerate().filter_map(|(n, one)| {
         let mut earlier = all.iter().take(n);
         earlier.find_map(|other| same_key(one, other))

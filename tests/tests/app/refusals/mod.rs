@@ -51,8 +51,9 @@ async fn assert_problems(
         expected.len(),
         "{consumers:?}: {problems:?}"
     );
-    for (problem, expected) in problems.iter().zip(expected) {
-        assert!(problem.message().contains(expected), "{problem}");
+    for expected in expected {
+        let found = problems.iter().find(|one| one.message().contains(expected));
+        let problem = found.unwrap_or_else(|| panic!("{problems:?}"));
         assert!(problem.location().unwrap().0.contains("refusals"));
     }
     if !problems.is_empty() {

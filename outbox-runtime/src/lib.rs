@@ -107,7 +107,7 @@ pub use policy::{backoff, retry};
 pub use store::commit::storable::UnstorableValue;
 pub use store::{
     Backend, CustomPersistence, Error, GeneratedId, Generates, MappingProblem, Migration, Names,
-    NamesError, OnceError, Persist, RowLock, Stores, UniqueKey, ValueObject,
+    NamesError, OnceError, Persist, RowLock, Stores, UniqueKey, UsageError, ValueObject,
 };
 pub use unit_of_work::{
     AggregateReport, ChangeResult, EventLimits, EventStatement, EventStatementBuilder,

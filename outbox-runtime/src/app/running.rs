@@ -30,7 +30,7 @@ const WATCH_INTERVAL: Duration = Duration::from_secs(2);
 /// A running [`App`](super::App).
 ///
 /// Use [`shutdown`](Self::shutdown) for a graceful shutdown. Dropping it cancels all work immediately, like a
-/// crash.
+/// crash, and logs an error.
 ///
 /// ```
 /// # use outbox_runtime::prelude::*;
@@ -52,6 +52,8 @@ pub struct RunningApp {
     /// Its error names the unfinished messages.
     consumer: Option<JoinHandle<Option<Result<(), String>>>>,
     deadline: Duration,
+    /// Whether its drop is logged as a crash.
+    pub(crate) needs_shutdown: bool,
 }
 
 /// Counters of an app since its start.
@@ -166,6 +168,7 @@ impl RunningApp {
             start,
             runner,
             deadline: app.deadline,
+            needs_shutdown: true,
         }
     }
 
@@ -231,6 +234,7 @@ impl RunningApp {
         {
             unfinished.push(reason);
         }
+        self.needs_shutdown = false;
         if unfinished.is_empty() {
             return Ok(());
         }
@@ -259,6 +263,14 @@ impl fmt::Debug for RunningApp {
 
 impl Drop for RunningApp {
     fn drop(&mut self) {
+        if self.needs_shutdown {
+            tracing::error!(
+                parent: &self.runner.span,
+                "the app was dropped before the end of its shutdown, which is a crash: running handlers are cancelled, \
+                 and running external calls have unknown results; await `App::run` or `RunningApp::shutdown` before \
+                 `main` returns"
+            );
+        }
         self.begin_shutdown();
         self.runner.cancel();
     }

@@ -68,6 +68,7 @@ impl Classify for Error {
             | Self::NotInserted { .. }
             | Self::CommitOutcomeUnknown { .. }
             | Self::DroppedUnitOfWork { .. }
+            | Self::Usage(_)
             | Self::InvalidArgument(_)
             | Self::SavepointClosed => FailureKind::Permanent,
             _ => FailureKind::Transient,

@@ -13,9 +13,9 @@ use crate::domain::Metadata;
 use crate::error::error_text::{self, with_causes};
 use crate::handler::{Classify, FailureKind, HandlerError, Refusal};
 use crate::policy::backoff::Backoff;
-use crate::store::Error;
 pub(super) use crate::store::FailureCode as FailureCause;
 use crate::store::stored_texts::UNDECODABLE;
+use crate::store::{Cause, Error, UsageError};
 use crate::unit_of_work::{
     Notes, is_database_failure, is_serialization_failure, is_version_conflict,
 };
@@ -92,7 +92,10 @@ impl Failure {
             is_in_doubt,
             raises_event: match error {
                 Error::CommitOutcomeUnknown { .. } => false,
-                Error::Database { .. } => !error.is_transient(),
+                // A serialization failure has surely rolled the transaction back.
+                Error::Database { .. } => {
+                    !error.is_transient() || error.has_cause(Cause::SerializationFailure)
+                }
                 _ => true,
             },
             ..Self::from(error)
@@ -230,6 +233,13 @@ impl From<Error> for Failure {
             false => FailureCause::Runtime,
         };
         Self::new(kind, cause, &error)
+    }
+}
+
+/// The message waits for a corrected program. A failure event would finish or compensate it because of a bug.
+impl From<UsageError> for Failure {
+    fn from(mistake: UsageError) -> Self {
+        Self::refused(mistake.to_string())
     }
 }
 

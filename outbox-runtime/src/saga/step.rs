@@ -10,6 +10,7 @@ use crate::handler::{HandlerError, Refusal, States};
 use crate::store::commit::storable;
 use crate::store::{EncodedEvent, SagaProgress, SagaRow, SagaStatus, StoredTimeout, delay_millis};
 use crate::telemetry::spans::log_parent;
+use crate::unit_of_work::scoped_sync;
 
 /// The changed row and the raised events.
 pub(crate) type Step = (SagaRow, Vec<EncodedEvent>);
@@ -26,12 +27,12 @@ pub(crate) fn on_event<S: On<E>, E: DomainEvent>(
     let (refusal, reason) = match (status, S::METHOD, S::AFTER_END) {
         (_, Some(Method::Start(method)), _) if can_start => {
             let mut context = start::<S>(row, S::correlate(event), &event.metadata)?;
-            let state = method(event, &mut context, states)?;
+            let state = run(|| method(event, &mut context, states))?;
             return finish(&state, context, Next::Wait);
         }
         (SagaStatus::Running, Some(Method::Step(method)), _) => {
             let (mut state, mut context) = resume::<S>(row)?;
-            let next = method(&mut state, event, &mut context, states)?;
+            let next = run(|| method(&mut state, event, &mut context, states))?;
             return finish(&state, context, next);
         }
         (SagaStatus::NotStarted, ..) => (
@@ -48,7 +49,7 @@ pub(crate) fn on_event<S: On<E>, E: DomainEvent>(
         ),
         (.., Some(method)) => {
             let (mut state, mut context) = resume::<S>(row)?;
-            method(&mut state, event, &mut context, states)?;
+            run(|| method(&mut state, event, &mut context, states))?;
             return finish(&state, context, Next::Complete);
         }
         (_, Some(Method::Start(_)), _) if event.metadata.schedule().is_some() => (
@@ -111,8 +112,13 @@ pub(crate) fn on_timeout<S: Saga>(
         .timeout(&name)
         .and_then(|(index, _)| S::TIMEOUTS.get(index));
     let method = method.ok_or_else(|| unknown_timeout(&context.row, &name))?;
-    let next = method(&mut state, &mut context, states)?;
+    let next = run(|| method(&mut state, &mut context, states))?;
     finish(&state, context, next).map(Some)
+}
+
+/// Calls a method of the user. It fails if it drops a new aggregate with events.
+fn run<T>(method: impl FnOnce() -> Result<T, HandlerError>) -> Result<T, HandlerError> {
+    scoped_sync(method, HandlerError::permanent)
 }
 
 fn start<S: Saga>(

@@ -67,7 +67,7 @@ pub(crate) use driver::transaction::{Begin, ServerState, TransactionStore};
 pub(crate) use driver::value::Value;
 pub(crate) use error::{Cause, TRANSACTION_OVER, classify, unless_denied};
 pub(crate) use error::{ConflictMark, ErrorClass};
-pub use error::{Error, OnceError};
+pub use error::{Error, OnceError, UsageError};
 pub(crate) use inbox::consumer_names::ConsumerNames;
 pub(crate) use inbox::consumers::{ConsumerList, HandlerKey, RegisteredHandler};
 pub(crate) use inbox::consumers::{MAX_UNSEEN, MIN_UPTIME, SEEN_INTERVAL};

@@ -88,7 +88,9 @@ impl<DB: Backend> TestApp<DB> {
         end_declarations(&outbox.inner)
             .await
             .map_err(TestError::of)?;
-        let running = app.start().await.map_err(TestError::of)?;
+        let mut running = app.start().await.map_err(TestError::of)?;
+        // Most tests end without a shutdown.
+        running.needs_shutdown = false;
         if timeout(TIME_LIMIT, running.started()).await.is_err() {
             let health = running.health().get();
             return Err(TestError::new(format!(

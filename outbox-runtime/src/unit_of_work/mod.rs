@@ -12,8 +12,8 @@
 //! - `tenant.rs` checks the tenant. The `Access` sets it in the transaction, and the `Stage` adds it to keys.
 //! - `group/` lets the units of work of several handlers share their statements.
 //! - `once/` adds the key and the answer of a request to the transaction.
-//! - `retry.rs` repeats an operation after a conflict, and `retry_lock.rs` lets its last attempt lock the aggregate.
-//! - `forgotten/` reports new aggregates and units of work that are dropped by mistake.
+//! - `retry.rs` repeats an operation after a conflict, and `retry_lock.rs` lets its last attempt lock its aggregates.
+//! - `forgotten/` finds changes that are dropped by mistake, and commits that a retry would repeat.
 
 mod aggregates;
 mod events;
@@ -38,7 +38,7 @@ pub use events::event_statement::{EventStatement, EventStatementBuilder};
 pub use events::limits::EventLimits;
 #[cfg(feature = "testing")]
 pub(crate) use events::system_time::from_system_time;
-pub(crate) use forgotten::{Notes, in_handler, scoped};
+pub(crate) use forgotten::{Notes, in_handler, scoped, scoped_sync};
 pub(crate) use group::{
     Footprint, Group, GroupCall, GroupHandler, Leaving, PendingCommits, PendingRows,
 };

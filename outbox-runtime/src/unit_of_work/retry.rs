@@ -4,10 +4,10 @@ use std::iter;
 use std::pin::pin;
 use std::time::Duration;
 
-use super::forgotten::{Notes, scoped_with};
+use super::forgotten::{Notes, independent, note_commit, scoped, scoped_with};
 use super::outbox::Outbox;
 use crate::policy::backoff::Backoff;
-use crate::store::{self, Backend, ConflictMark};
+use crate::store::{self, Backend, ConflictMark, UsageError};
 
 /// Maximum number of attempts of [`Outbox::retry`], including the first one.
 const MAX_ATTEMPTS: u32 = 10;
@@ -19,15 +19,16 @@ impl<DB: Backend> Outbox<DB> {
     /// Runs an operation, and retries it after a version conflict or a serialization failure.
     ///
     /// It makes up to 10 attempts, with exponential backoff and jitter (2 to 400 ms). The operation must
-    /// begin a new unit of work and load its aggregates in each attempt. Its error can be any type that has
-    /// the [`Error`](crate::Error) in its [`source`](StdError::source) chain. `#[error(transparent)]` works, too.
+    /// begin a new unit of work and load its aggregates in each attempt. Its error can be any type that wraps
+    /// the [`Error`](crate::Error) with `#[from]`, also with `#[error(transparent)]`.
     ///
     /// It also retries "find or create": an [`Error::AlreadyExists`](crate::Error::AlreadyExists) for an id that
     /// [`find`](super::UnitOfWork::find) did not find in the same attempt. This ends after 3 attempts for one id.
     ///
-    /// The last attempt locks the aggregate of the latest conflict when it loads it, so that other writers can't overtake
-    /// it again. It fails with that conflict if it waits 5 seconds for the lock. If it is idle for 5 seconds while it has
-    /// the lock, the database ends its transaction. Handlers, joined transactions and SQLite take no such lock.
+    /// The last attempt locks the aggregates that the attempt with the latest conflict has saved, so that other writers
+    /// can't overtake it again. It fails with that conflict if it waits 5 seconds for a lock. If it is idle for 5 seconds
+    /// while it has the locks, the database ends its transaction. Handlers, joined transactions and SQLite take no such
+    /// locks. On PostgreSQL above `READ COMMITTED`, the attempt fails if it has to wait for a writer.
     ///
     /// If an aggregate changes all the time, let all its writers use
     /// [`get_for_update`](super::UnitOfWork::get_for_update). With the database's default isolation level, they then
@@ -46,23 +47,60 @@ impl<DB: Backend> Outbox<DB> {
     /// ```
     ///
     /// # Errors
-    /// The error of the last attempt.
+    /// The error of the last attempt. [`UsageError::ConflictAfterCommit`] if an attempt has committed before its conflict,
+    /// because another one would repeat that commit. [`UsageError::DroppedChanges`] if the operation returns `Ok`, but has
+    /// forgotten an `add` or a `commit`.
     ///
     /// # Cancel safety
     /// The same as for the operation.
     pub async fn retry<T, E, F>(&self, operation: impl FnMut() -> F) -> Result<T, E>
     where
-        E: StdError + 'static,
+        E: StdError + From<store::Error> + 'static,
         F: Future<Output = Result<T, E>>,
     {
         retry(operation).await
+    }
+
+    /// Runs work whose commits must survive the failure of the surrounding handler or [`retry`](Self::retry), such as a
+    /// log of attempts. Each attempt runs it again.
+    ///
+    /// The work needs a second connection, and must not write rows that the surrounding transaction has locked. SQLite
+    /// has only one writer, so in a handler it fails with [`Error::Busy`](crate::Error::Busy).
+    ///
+    /// ```
+    /// # use outbox_runtime::prelude::*;
+    /// # #[domain_event(version = 1)] pub struct ImportStarted { pub file: i64 }
+    /// async fn report_start<DB: Backend>(outbox: &Outbox<DB>, file: i64) -> Result<()> {
+    ///     outbox.independently(async {
+    ///         let mut uow = outbox.begin(MessageContext::new()).await?;
+    ///         uow.raise(ImportStarted { file })?;
+    ///         uow.commit().await
+    ///     }).await
+    /// }
+    /// ```
+    ///
+    /// # Errors
+    /// The error of the work. [`UsageError::DroppedChanges`] if it returns `Ok`, but has forgotten an `add` or a `commit`.
+    ///
+    /// # Cancel safety
+    /// The same as for the work.
+    pub async fn independently<T, E: From<store::Error>>(
+        &self,
+        work: impl Future<Output = Result<T, E>>,
+    ) -> Result<T, E> {
+        let mut scope = pin!(scoped(independent(work)));
+        let value = scope.as_mut().await?;
+        Notes::of(scope)
+            .check_dropped()
+            .map_err(store::Error::from)?;
+        Ok(value)
     }
 }
 
 /// See [`Outbox::retry`].
 pub(crate) async fn retry<T, E, F>(mut operation: impl FnMut() -> F) -> Result<T, E>
 where
-    E: StdError + 'static,
+    E: StdError + From<store::Error> + 'static,
     F: Future<Output = Result<T, E>>,
 {
     let (mut races, mut attempts, mut conflict) = (LostRaces::default(), 0, None);
@@ -74,16 +112,22 @@ where
             let mut attempt = pin!(scoped_with(to_lock, operation()));
             let result = attempt.as_mut().await;
             let notes = Notes::of(attempt);
+            if notes.has_committed {
+                // A surrounding `retry` must not repeat it either.
+                note_commit(true);
+            }
             let Err(error) = &result else {
-                if let Some(forgotten) = notes.forgotten {
-                    forgotten.warn();
-                }
+                notes.check_dropped().map_err(store::Error::from)?;
                 return result;
             };
             conflict = notes.conflict.or(conflict);
             let repeats = is_version_conflict(error)
                 || is_serialization_failure(error)
                 || notes.lost_race.is_some_and(|id| races.repeats(id));
+            if repeats && notes.has_committed {
+                let mistake = UsageError::ConflictAfterCommit { mark: ConflictMark };
+                return Err(store::Error::from(mistake).into());
+            }
             if !repeats || attempts == MAX_ATTEMPTS {
                 return result;
             }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::forgotten::{Tracker, note_begin};
+use super::forgotten::{Changes, Tracker, note_begin};
 use super::group::PendingCommits;
 use super::outbox::Outbox;
 use super::retry_lock::RetryLock;
@@ -24,8 +24,9 @@ use crate::telemetry::trace_context;
 /// earlier: [`connection`](Self::connection), row locks, savepoints, `CustomPersistence`, and saving more
 /// than 200 aggregates.
 ///
-/// If you drop the unit of work without a commit, everything is rolled back. If it has changes, this is
-/// logged once for each type; [`rollback`](Self::rollback) logs nothing.
+/// If you drop the unit of work without a commit, everything is rolled back. If it has changes, a handler or
+/// [`retry`](Outbox::retry) that ends with `Ok` fails, and elsewhere the drop is logged once for each type. Call
+/// [`rollback`](Self::rollback) to drop changes on purpose.
 ///
 /// ```
 /// # use outbox_runtime::prelude::*;
@@ -95,6 +96,7 @@ pub(super) struct OpenSavepoint {
     pub(super) watched: usize,
     pub(super) cancellations: usize,
     pub(super) flags: usize,
+    pub(super) changes: Changes,
 }
 
 /// Beginning a unit of work.
@@ -235,6 +237,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     pub async fn connection(&mut self) -> Result<&mut DB::Connection, Error> {
         self.flush().await?;
         self.needs_check = true;
+        self.step.tracker.lent_connection();
         self.access.writer(&self.outbox).await
     }
 
@@ -259,6 +262,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
         self.update_trace_context();
         self.step.tracker.flushed();
         let batch = if self.is_joined {
+            self.check_second_transaction()?;
             // The user can commit the transaction at any time, so each change needs its events.
             self.stage.take()
         } else if DB::CAPABILITIES.commits_implicitly {

@@ -68,6 +68,17 @@ async fn the_retention_is_logged_at_startup() {
 }
 
 #[tokio::test]
+async fn only_an_app_without_its_shutdown_logs_a_crash() {
+    let fixture = outbox_tests::sqlite().await;
+    create_orders(&fixture).await;
+    let (log, _guard) = Log::record();
+    let start = || app(&fixture).without_relay().without_consumers().start();
+    start().await.unwrap().shutdown().await.unwrap();
+    drop(start().await.unwrap());
+    assert_eq!(log.text().matches("the app was dropped").count(), 1);
+}
+
+#[tokio::test]
 async fn an_event_type_without_a_subscription_is_logged_once() {
     let fixture = outbox_tests::sqlite().await;
     let (log, _guard) = Log::record();

@@ -241,6 +241,31 @@ async fn a_final_failure_raises_its_event_and_its_aggregate_continues<DB: TestDa
     assert!(shown.content.payload.contains("Transient"));
 }
 
+/// The trigger dooms the first transaction that writes the event, as a conflict under `SERIALIZABLE` does.
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_serialization_failure_loses_no_failure_event() {
+    for consumer in ["finishing", "finishing_mail"] {
+        let fixture = outbox_tests::postgres().await;
+        let app = start(&fixture, consumer).await;
+        let trigger = "CREATE SEQUENCE doomed;
+            CREATE FUNCTION doom() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                IF NOT (SELECT is_called FROM doomed) THEN PERFORM setval('doomed', txid_current()); END IF;
+                IF txid_current() = (SELECT last_value FROM doomed) THEN RAISE serialization_failure; END IF;
+                RETURN NEW;
+            END $$;
+            CREATE TRIGGER doom BEFORE INSERT ON outbox_message FOR EACH ROW
+                WHEN (NEW.event_type = 'TaskFailed') EXECUTE FUNCTION doom()";
+        fixture.run_sql(trigger).await;
+        raise(&fixture, &[Permanent], true).await;
+        app.handle_all().await.unwrap();
+        assert_eq!(
+            (failed_numbers(&app), fixture.number(DEAD).await),
+            (vec![0], 0)
+        );
+    }
+}
+
 async fn a_final_failure_leaves_a_lane_of_its_own<DB: TestDatabase>(fixture: Fixture<DB>) {
     let policy = RetryPolicy::new().on_dead(OnDead::Continue);
     let app = TestApp::start(app(&fixture, "finishing", policy))

@@ -1,60 +1,67 @@
-//! Handlers and sagas that forget `add`, and handlers that lose a race of "find or create".
+//! Handlers and sagas that forget `add` or write in a second transaction, and lost races of "find or create".
 
+use std::any::Any;
 use std::sync::Arc;
 
+use outbox_runtime::inbox::States;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
-use outbox_tests::bank::{Account, BankDb, SCHEMA, id};
-use outbox_tests::{DeliveryOutcome, Fixture, Log, MockSubscriber, message};
+use outbox_tests::bank::{Account, BankDb, BellRang, SCHEMA, id};
+use outbox_tests::{DeliveryOutcome, Fixture, MockSubscriber, message, on_each_database};
+use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 
-use crate::metrics::in_one_thread;
+use self::Then::*;
 use crate::support::{
-    Behaviour, LedgerError, Running, Script, acknowledged, consumer, options, parked,
+    Behaviour, LedgerError, Running, Script, acknowledged, consumer, inbox, options, parked,
 };
 
-in_one_thread!(
-    // They have event types for two databases, and the warning involves no SQL.
-    not_on_mysql:
-    only_a_handler_that_succeeds_without_add_is_reported,
-    a_handler_in_a_batch_is_reported,
-    a_handler_with_the_answer_of_an_external_call_is_reported,
-    only_a_step_of_a_saga_that_succeeds_is_reported,
+on_each_database!(
+    #[ci(sqlite, postgres)]
+    a_mistake_of_a_handler_stores_nothing_and_leaves_a_dead_letter,
+    a_mistake_in_a_batch_fails_only_its_message,
+    a_mistake_in_a_group_fails_only_its_message,
+    a_mistake_in_a_slice_fails_only_its_message,
+    a_mistake_after_an_external_call_leaves_a_dead_letter,
+    a_step_of_a_saga_that_drops_an_aggregate_leaves_a_dead_letter,
     a_lost_race_is_repeated_three_times_before_it_is_parked,
 );
 
-const FORGET: &str = "forgotten.forget";
-const BATCH: &str = "forgotten.batch";
-const ANSWER: &str = "forgotten.answer";
+const DRAFT: &str = "forgotten.draft";
 const SAGA: &str = "forgotten.saga";
 const CREATE: &str = "forgotten.create";
-const NO_ADD: &str = "dropped without `add`";
+
+/// What a handler does after it has added an account.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+enum Then {
+    Nothing,
+    ForgetAdd,
+    Discard,
+    RollBackToSavepoint,
+    ForgetCommit,
+    CommitSecond,
+    IgnoreRefusal,
+    RaiseInSecond,
+    ReadInSecond,
+}
 
 #[domain_event(version = 1)]
 struct DraftRequested {
-    /// What the handler does after it has created an account.
-    then: String,
-    on_sqlite: bool,
+    then: Then,
 }
 
-macro_rules! events {
-    ($($name:ident)*) => {$(
-        #[domain_event(version = 1)]
-        #[derive(Default)]
-        struct $name { number: i64 }
-    )*};
-}
+#[domain_event(version = 1)]
+struct DraftFailed {}
 
-// A type is logged once in a process, so each test has its own for each database.
-events!(DraftedOnSqlite DraftedOnPostgres BatchedOnSqlite BatchedOnPostgres);
-events!(AnsweredOnSqlite AnsweredOnPostgres SteppedOnSqlite SteppedOnPostgres NeverReported);
-events!(ReviewOpened);
+#[domain_event(version = 1)]
+struct ReviewOpened {
+    number: i64,
+}
 
 #[domain_event(version = 1)]
 struct ReviewEnded {
     number: i64,
-    fails: bool,
-    on_sqlite: bool,
+    forgets: bool,
 }
 
 #[domain_event(version = 1)]
@@ -64,70 +71,91 @@ struct CentReceived {
     collisions: u32,
 }
 
-/// A new account that has raised the event of its database.
-fn new_account<OnSqlite, OnPostgres>(on_sqlite: bool) -> Account
-where
-    OnSqlite: DomainEvent + Default,
-    OnPostgres: DomainEvent + Default,
-{
-    let mut account = Account::without_event("a");
-    match on_sqlite {
-        true => account.root_mut().record(OnSqlite::default()),
-        false => account.root_mut().record(OnPostgres::default()),
-    }
-    account
+/// A state can't be generic over the database, so it has the outbox without its type.
+#[derive(Clone)]
+struct Drafts(Script, Arc<dyn Any + Send + Sync>);
+
+async fn ring<DB: Backend>(outbox: &Outbox<DB>) -> Result<UnitOfWork<'static, DB>> {
+    let mut second = outbox.begin(MessageContext::new()).await?;
+    second.raise(BellRang { times: 1 })?;
+    Ok(second)
 }
 
-/// Creates an account, and never adds it.
-async fn draft<DB: Backend>(
-    event: &DraftRequested,
+async fn draft<DB: Stores<Account>>(
+    event: &Envelope<DraftRequested>,
     uow: &mut UnitOfWork<'_, DB>,
-    create: fn(bool) -> Account,
+    Drafts(script, outbox): &Drafts,
 ) -> Result<(), LedgerError> {
-    let savepoint = uow.savepoint().await?;
-    let mut account = create(event.on_sqlite);
-    match event.then.as_str() {
-        "fail" => return Err(LedgerError::Scripted(FailureKind::Permanent)),
-        "discard" => account.root_mut().discard_pending(),
-        "roll back" => uow.rollback_to(savepoint).await?,
-        _ => {}
+    script.play(DRAFT, &event.metadata, uow.context()).await?;
+    let outbox: &Outbox<DB> = outbox.downcast_ref().unwrap();
+    let name = event.metadata.message_id.to_string();
+    uow.add(&mut Account::without_event(&name)).await?;
+    match event.then {
+        Nothing => {}
+        ForgetAdd => drop(Account::open("lost")),
+        Discard => Account::open("lost").root_mut().discard_pending(),
+        RollBackToSavepoint => {
+            let savepoint = uow.savepoint().await?;
+            let _account = Account::open("lost");
+            uow.rollback_to(savepoint).await?;
+        }
+        ForgetCommit => drop(ring(outbox).await?),
+        CommitSecond => ring(outbox).await?.commit().await?,
+        IgnoreRefusal => drop(ring(outbox).await?.commit().await),
+        RaiseInSecond => {
+            let mut transaction = outbox.pool().begin().await.map_err(Error::from)?;
+            let (context, event) = (MessageContext::new(), BellRang { times: 1 });
+            outbox.raise_in(&mut transaction, context, event).await?;
+            transaction.commit().await.map_err(Error::from)?;
+        }
+        ReadInSecond => {
+            let mut second = outbox.begin(MessageContext::new()).await?;
+            second.find::<Account>(&id("lost")).await?;
+            second.commit().await?;
+        }
     }
     Ok(())
 }
 
-#[idempotent_handler(consumer = "forgotten.forget", key = "{message_id}")]
-async fn draft_account<DB: Backend>(
-    event: Envelope<DraftRequested>,
-    uow: &mut UnitOfWork<'_, DB>,
-) -> Result<(), LedgerError> {
-    let create = new_account::<DraftedOnSqlite, DraftedOnPostgres>;
-    draft(&event, uow, create).await
-}
-
-#[idempotent_handler(consumer = "forgotten.batch", key = "{message_id}")]
-async fn draft_in_batch<DB: Backend>(
-    event: Envelope<DraftRequested>,
-    uow: &mut UnitOfWork<'_, DB>,
-    State(script): State<Script>,
-) -> Result<(), LedgerError> {
-    script.play(BATCH, &event.metadata, uow.context()).await?;
-    let create = new_account::<BatchedOnSqlite, BatchedOnPostgres>;
-    draft(&event, uow, create).await
+fn draft_failed(_: Envelope<DraftRequested>) -> DraftFailed {
+    DraftFailed {}
 }
 
 #[external_call(name = "rating", on_unknown = repeat)]
-async fn fetch_rating(_: &DraftRequested, _: &Call) -> Result<i64, CallError> {
-    Ok(1)
+async fn fetch_rating(_: &DraftRequested, _: &Call) -> Result<(), CallError> {
+    Ok(())
 }
 
-#[idempotent_handler(consumer = "forgotten.answer", key = "{event.then}", after = fetch_rating)]
-async fn draft_with_answer<DB: Backend>(
-    event: Envelope<DraftRequested>,
+macro_rules! handlers {
+    ($($name:ident($($argument:tt)*);)*) => {$(
+        #[idempotent_handler(key = "{message_id}", $($argument)*)]
+        async fn $name<DB: Stores<Account>>(
+            event: Envelope<DraftRequested>,
+            uow: &mut UnitOfWork<'_, DB>,
+            State(drafts): State<Drafts>,
+        ) -> Result<(), LedgerError> {
+            draft(&event, uow, &drafts).await
+        }
+    )*};
+}
+
+handlers! {
+    draft_alone(consumer = "forgotten.alone", final_failure = draft_failed);
+    draft_in_batch(consumer = "forgotten.batch");
+    draft_in_group(consumer = "forgotten.group", grouped);
+    draft_after_call(consumer = "forgotten.answer", after = fetch_rating);
+}
+
+#[idempotent_handler(consumer = "forgotten.slice", key = "{message_id}")]
+async fn draft_slice<DB: Stores<Account>>(
+    events: &[Envelope<DraftRequested>],
     uow: &mut UnitOfWork<'_, DB>,
-    Answer(_rating): Answer<i64>,
+    State(drafts): State<Drafts>,
 ) -> Result<(), LedgerError> {
-    let create = new_account::<AnsweredOnSqlite, AnsweredOnPostgres>;
-    draft(&event, uow, create).await
+    for event in events {
+        draft(event, uow, &drafts).await?;
+    }
+    Ok(())
 }
 
 #[saga(id = i64)]
@@ -140,11 +168,9 @@ impl Review {
     }
 
     fn ended(&mut self, event: &ReviewEnded, _: &mut SagaContext<Self>) -> Next {
-        if event.fails {
-            drop(new_account::<NeverReported, NeverReported>(event.on_sqlite));
-            panic!("a scripted panic");
+        if event.forgets {
+            drop(Account::open("lost"));
         }
-        let _account = new_account::<SteppedOnSqlite, SteppedOnPostgres>(event.on_sqlite);
         Next::Complete
     }
 }
@@ -171,91 +197,92 @@ async fn find_or_create<DB: Stores<Account>>(
     Ok(uow.add(&mut account).await?)
 }
 
-fn requested<DB: BankDb>(then: &str) -> DraftRequested {
-    DraftRequested {
-        then: then.to_owned(),
-        on_sqlite: DB::NAME == "SQLite",
-    }
+/// The number of dead letters whose error has this text.
+fn dead(text: &str) -> String {
+    format!(
+        "SELECT count(*) FROM outbox_parked WHERE state = 'dead' AND last_cause LIKE '%{text}%'"
+    )
 }
 
-async fn only_a_handler_that_succeeds_without_add_is_reported<DB: BankDb>(fixture: Fixture<DB>) {
-    let (log, _guard) = Log::record();
+/// Delivers each mistake and each correct case to a consumer, all at once. Returns the number of rolled back batches.
+async fn play_all<DB: BankDb>(
+    fixture: &Fixture<DB>,
+    name: &'static [&'static str],
+    batch: usize,
+) -> u64 {
+    fixture.run_sql(SCHEMA).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    let running = Running::start(consumer(&fixture, &subscriber, &script, &[FORGET]));
-    for (then, reports) in [
-        ("fail", 0),
-        ("discard", 0),
-        ("roll back", 0),
-        ("forget", 1),
-        ("forget again", 1),
-    ] {
-        acknowledged(&subscriber, &message(&requested::<DB>(then), then, 1)).await;
-        assert_eq!(log.text().matches(NO_ADD).count(), reports, "{then}");
+    let mut states = States::default();
+    states.insert(Drafts(script.clone(), Arc::new(fixture.outbox.clone())));
+    let consumer = consumer(fixture, &subscriber, &script, name).with_states(states);
+    let running = Running::start(consumer.with_options(options().concurrency(1).batch(batch)));
+    let deliver =
+        |then| subscriber.deliver(&message(&DraftRequested { then }, &format!("{then:?}"), 1));
+    // The first message blocks the consumer until it has received the others, so they can be one batch.
+    let gate = Arc::new(Semaphore::new(0));
+    script.set(DRAFT, [Behaviour::WaitFor(Arc::clone(&gate))]);
+    let mut outcomes = vec![deliver(Nothing)];
+    script.wait_for_attempts(1).await;
+    outcomes.extend(
+        [
+            ForgetAdd,
+            ForgetCommit,
+            CommitSecond,
+            IgnoreRefusal,
+            RaiseInSecond,
+        ]
+        .map(deliver),
+    );
+    outcomes.extend([Discard, RollBackToSavepoint, ReadInSecond].map(deliver));
+    subscriber.wait_until_received().await;
+    gate.add_permits(1);
+    for outcome in outcomes {
+        assert_eq!(outcome.await.unwrap(), DeliveryOutcome::Acknowledged);
     }
-    running.wait_for_handled(4).await;
-    running.stop().await.unwrap();
-}
-
-async fn a_handler_in_a_batch_is_reported<DB: BankDb>(fixture: Fixture<DB>) {
-    let (log, _guard) = Log::record();
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    let consumer = consumer(&fixture, &subscriber, &script, &[BATCH]);
-    let running = Running::start(consumer.with_options(options().concurrency(1).batch(10)));
-    // The rollback of the next message in the batch does not hide the mistake.
-    for (round, then, reports) in [(1, "discard", 0), (2, "forget", 1)] {
-        let deliver = |then: &str, lane: &str| {
-            subscriber.deliver(&message(&requested::<DB>(then), lane, round))
-        };
-        // The first message blocks the consumer until it has received the others, so they are one batch.
-        let gate = Arc::new(Semaphore::new(0));
-        script.set(BATCH, [Behaviour::WaitFor(Arc::clone(&gate))]);
-        script.attempts.lock().unwrap().clear();
-        let first = deliver("discard", "a");
-        script.wait_for_attempts(1).await;
-        let outcomes = [first, deliver(then, "b"), deliver("roll back", "c")];
-        subscriber.wait_until_received().await;
-        gate.add_permits(1);
-        for outcome in outcomes {
-            assert_eq!(outcome.await.unwrap(), DeliveryOutcome::Acknowledged);
-        }
-        assert_eq!(log.text().matches(NO_ADD).count(), reports, "{then}");
-    }
+    fixture.wait_for(&dead("dropped without"), 2).await;
+    fixture.wait_for(&dead("second transaction"), 3).await;
+    fixture.wait_for("SELECT count(*) FROM account", 4).await;
+    assert_eq!((inbox(fixture).await, fixture.events().await), (4, 0));
     let counts = running.consumer.counts();
-    assert_eq!((counts.batches, counts.batches_rolled_back), (2, 0));
     running.stop().await.unwrap();
+    counts.batches_rolled_back
 }
 
-async fn a_handler_with_the_answer_of_an_external_call_is_reported<DB: BankDb>(
+/// It raises no failure event, which would finish the message.
+async fn a_mistake_of_a_handler_stores_nothing_and_leaves_a_dead_letter<DB: BankDb>(
     fixture: Fixture<DB>,
 ) {
-    let (log, _guard) = Log::record();
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    let running = Running::start(consumer(&fixture, &subscriber, &script, &[ANSWER]));
-    for (handled, then, reports) in [(1, "discard", 0), (2, "forget", 1)] {
-        acknowledged(&subscriber, &message(&requested::<DB>(then), then, 1)).await;
-        running.wait_for_handled(handled).await;
-        assert_eq!(log.text().matches(NO_ADD).count(), reports, "{then}");
-    }
-    running.stop().await.unwrap();
+    assert_eq!(play_all(&fixture, &["forgotten.alone"], 1).await, 0);
 }
 
-async fn only_a_step_of_a_saga_that_succeeds_is_reported<DB: BankDb>(fixture: Fixture<DB>) {
-    let (log, _guard) = Log::record();
+async fn a_mistake_in_a_batch_fails_only_its_message<DB: BankDb>(fixture: Fixture<DB>) {
+    assert_ne!(play_all(&fixture, &["forgotten.batch"], 10).await, 0);
+}
+
+async fn a_mistake_in_a_group_fails_only_its_message<DB: BankDb>(fixture: Fixture<DB>) {
+    assert_ne!(play_all(&fixture, &["forgotten.group"], 10).await, 0);
+}
+
+async fn a_mistake_in_a_slice_fails_only_its_message<DB: BankDb>(fixture: Fixture<DB>) {
+    assert_ne!(play_all(&fixture, &["forgotten.slice"], 10).await, 0);
+}
+
+async fn a_mistake_after_an_external_call_leaves_a_dead_letter<DB: BankDb>(fixture: Fixture<DB>) {
+    assert_eq!(play_all(&fixture, &["forgotten.answer"], 1).await, 0);
+}
+
+async fn a_step_of_a_saga_that_drops_an_aggregate_leaves_a_dead_letter<DB: BankDb>(
+    fixture: Fixture<DB>,
+) {
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[SAGA]));
-    // After a failed step, the saga's handler parks the message and returns `Ok`.
-    for (number, fails) in [(1, false), (2, true)] {
-        let ended = ReviewEnded {
-            number,
-            fails,
-            on_sqlite: DB::NAME == "SQLite",
-        };
-        let lane = number.to_string();
+    for (number, forgets) in [(1, false), (2, true)] {
+        let (lane, ended) = (number.to_string(), ReviewEnded { number, forgets });
         acknowledged(&subscriber, &message(&ReviewOpened { number }, &lane, 1)).await;
         acknowledged(&subscriber, &message(&ended, &lane, 2)).await;
-        assert_eq!(parked(&fixture).await, i64::from(fails));
-        assert_eq!(log.text().matches(NO_ADD).count(), 1, "{}", log.text());
+        assert_eq!(parked(&fixture).await, i64::from(forgets));
     }
+    fixture.wait_for(&dead("dropped without"), 1).await;
     running.stop().await.unwrap();
 }
 

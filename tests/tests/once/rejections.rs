@@ -2,9 +2,9 @@
 
 use futures_util::future::join_all;
 use outbox_runtime::prelude::*;
-use outbox_runtime::{Once, OnceRequest};
+use outbox_runtime::{Once, OnceRequest, UsageError};
 use outbox_tests::bank::BankDb;
-use outbox_tests::{Fixture, Log, on_each_database};
+use outbox_tests::{Fixture, on_each_database};
 
 use crate::steps::{add_cent, begin_new, create_account, request, stored};
 
@@ -15,6 +15,7 @@ on_each_database!(
     a_request_can_be_rejected_after_a_failure,
     #[ci(all)]
     duplicates_get_the_same_rejection,
+    an_error_commits_changes_only_on_request,
 );
 
 type Answer = Result<(), usize>;
@@ -75,18 +76,29 @@ async fn duplicates_get_the_same_rejection<DB: BankDb>(fixture: Fixture<DB>) {
     assert_eq!(stored(&fixture).await, [0, 0, 1]);
 }
 
-#[tokio::test]
-async fn an_error_that_commits_changes_is_logged() {
-    let (log, _guard) = Log::record();
-    let fixture = outbox_tests::sqlite().await;
+async fn an_error_commits_changes_only_on_request<DB: BankDb>(fixture: Fixture<DB>) {
     create_account(&fixture).await;
-    let rejected = execute(&fixture.outbox, request("j"), 1).await;
-    assert_eq!(rejected.unwrap(), Err(1));
-    assert!(!log.text().contains("`reject`"));
+    let without_key = OnceRequest::new("deposit", "ada", None, &()).unwrap();
+    for request in [request("k"), without_key] {
+        let mut uow = begin_new(&fixture.outbox, &request).await;
+        let answer = transfer(&mut uow, 1).await.unwrap();
+        let refused = uow.commit(answer).await;
+        assert!(matches!(
+            refused,
+            Err(Error::Usage(UsageError::ChangesWithError))
+        ));
+        assert_eq!(stored(&fixture).await, [0, 0, 0]);
+    }
+
+    let mut uow = begin_new(&fixture.outbox, &request("j")).await;
+    let savepoint = uow.savepoint().await.unwrap();
+    let answer = transfer(&mut uow, 1).await.unwrap();
+    uow.rollback_to(savepoint).await.unwrap();
+    assert_eq!(uow.commit(answer).await.unwrap(), Err(1));
+    assert_eq!(stored(&fixture).await, [0, 0, 1]);
 
     let mut uow = begin_new(&fixture.outbox, &request("k")).await;
     let answer = transfer(&mut uow, 1).await.unwrap();
-    assert_eq!(uow.commit(answer).await.unwrap(), Err(1));
+    assert_eq!(uow.commit_with_error(answer).await.unwrap(), Err(1));
     assert_eq!(stored(&fixture).await, [2, 2, 2]);
-    assert_eq!(log.text().matches("call `reject`").count(), 1);
 }

@@ -4,7 +4,7 @@ use chrono::{DateTime, FixedOffset, NaiveDate, Utc};
 use outbox_runtime::prelude::*;
 use outbox_runtime::recurring::Cron;
 use outbox_runtime::testing::TestApp;
-use outbox_tests::{Log, postgres, sqlite};
+use outbox_tests::{postgres, sqlite};
 use sqlx::Postgres;
 
 use crate::{DAY, app, raise};
@@ -59,25 +59,21 @@ async fn times_convert_from_and_to_chrono_and_jiff() {
 
 type Uow<'a> = UnitOfWork<'a, Postgres>;
 
+async fn run_sql(outbox: &Outbox<Postgres>, sql: &'static str) -> Result<()> {
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    sqlx::query(sql).execute(uow.connection().await?).await?;
+    uow.commit().await
+}
+
+const STAMP: &str = "INSERT INTO stamp VALUES (1)";
+
 #[idempotent_handler(consumer = "stamp.unit", key = "{message_id}")]
 async fn with_unit(
     _: Envelope<StampWanted>,
     _: &mut Uow<'_>,
     State(outbox): State<Outbox<Postgres>>,
 ) -> Result<()> {
-    let repository = || async {
-        raise(&outbox, Stamped {}).await;
-        Ok(())
-    };
-    outbox.retry(repository).await
-}
-
-async fn stamp(outbox: &Outbox<Postgres>) -> Result<()> {
-    let mut tx = outbox.pool().begin().await?;
-    outbox
-        .raise_in(&mut tx, MessageContext::new(), Stamped {})
-        .await?;
-    Ok(tx.commit().await?)
+    outbox.retry(|| run_sql(&outbox, STAMP)).await
 }
 
 #[idempotent_handler(consumer = "stamp.transaction", key = "{message_id}")]
@@ -86,15 +82,28 @@ async fn with_transaction(
     _: &mut Uow<'_>,
     State(outbox): State<Outbox<Postgres>>,
 ) -> Result<()> {
-    stamp(&outbox).await
+    let mut transaction = outbox.pool().begin().await?;
+    sqlx::query(STAMP).execute(&mut *transaction).await?;
+    outbox.commit(transaction).await
 }
 
-#[idempotent_handler(consumer = "stamp.shared", key = "{message_id}")]
-async fn shared(
+#[idempotent_handler(consumer = "stamp.independent", key = "{message_id}")]
+async fn independent(
+    _: Envelope<StampWanted>,
+    _: &mut Uow<'_>,
+    State(outbox): State<Outbox<Postgres>>,
+) -> Result<()> {
+    outbox.independently(run_sql(&outbox, STAMP)).await?;
+    Err(Error::InvalidArgument("a later step fails".to_owned()))
+}
+
+#[idempotent_handler(consumer = "stamp.own", key = "{message_id}")]
+async fn in_own_transaction(
     _: Envelope<StampWanted>,
     uow: &mut Uow<'_>,
     State(outbox): State<Outbox<Postgres>>,
 ) -> Result<()> {
+    run_sql(&outbox, "SELECT count(*) FROM stamp").await?;
     let context = uow.context().clone();
     outbox
         .raise_in(uow.connection().await?, context, Stamped {})
@@ -103,18 +112,15 @@ async fn shared(
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn a_second_commit_in_a_handler_is_reported_with_its_consumer() {
-    let (fixture, (log, _guard)) = (postgres().await, Log::record());
+async fn a_second_transaction_of_a_handler_may_only_read_unless_it_is_independent() {
+    let fixture = postgres().await;
+    fixture.run_sql("CREATE TABLE stamp (number bigint)").await;
     let app = TestApp::start(app(&fixture.outbox, "stamp.").state(fixture.outbox.clone()))
         .await
         .unwrap();
     raise(&fixture.outbox, StampWanted {}).await;
-    app.handle_all().await.unwrap();
-    assert_eq!(app.published::<Stamped>().unwrap().len(), 3);
-    let warnings = |name| {
-        log.text()
-            .matches(&format!("`stamp.{name}` writes in a second"))
-            .count()
-    };
-    assert_eq!(["unit", "transaction", "shared"].map(warnings), [1, 1, 0]);
+    let text = app.handle_all().await.unwrap_err().to_string();
+    assert_eq!(text.matches("second transaction").count(), 2, "{text}");
+    assert_eq!(app.published::<Stamped>().unwrap().len(), 1);
+    assert_eq!(fixture.number("SELECT count(*) FROM stamp").await, 1);
 }

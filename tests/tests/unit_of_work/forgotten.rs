@@ -1,11 +1,12 @@
-//! A forgotten `add` or `commit` is logged, and "find or create" is repeated.
+//! A forgotten `add` or `commit` fails or is logged, and `retry` repeats "find or create", but no commit.
 
 use std::panic::AssertUnwindSafe;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use futures_util::FutureExt;
 use outbox_runtime::prelude::*;
-use outbox_tests::bank::{Account, BankDb, SCHEMA, id};
+use outbox_runtime::{UsageError, is_version_conflict};
+use outbox_tests::bank::{Account, BankDb, BellRang, SCHEMA, id};
 use outbox_tests::{Fixture, Log, on_each_database};
 use tokio::sync::Barrier;
 
@@ -56,12 +57,13 @@ macro_rules! with_own_events {
 with_own_events!(
     an_aggregate_that_outlives_a_commit_is_reported_once(Lost1, Lost2),
     an_aggregate_that_is_dropped_before_a_commit_is_reported(Lost3, Lost4),
-    an_attempt_that_succeeds_without_add_or_commit_is_reported(Lost5, Lost6),
     a_dropped_unit_of_work_fails_the_commit_of_its_transaction(Lost7, Lost8),
     deliberate_drops_are_not_reported(Lost9, Lost10),
 );
 
 on_each_database!(
+    an_attempt_that_succeeds_without_add_or_commit_fails,
+    an_attempt_that_has_committed_is_not_repeated,
     find_or_create_succeeds_in_each_race,
     only_an_id_that_was_not_found_is_repeated,
 );
@@ -127,25 +129,103 @@ async fn an_aggregate_that_is_dropped_before_a_commit_is_reported<DB: BankDb, E>
     assert_eq!(levels(&log, NO_ADD), ["WARN"]);
 }
 
-async fn an_attempt_that_succeeds_without_add_or_commit_is_reported<DB: BankDb, E>(
-    fixture: Fixture<DB>,
-) where
-    E: DomainEvent + Default,
-{
-    let (log, _guard) = Log::record();
-    let without_add = fixture.outbox.retry(|| async {
-        let _account = new_account::<E>("a");
-        Ok::<(), Error>(())
-    });
-    without_add.await.unwrap();
-    assert_eq!(levels(&log, NO_ADD), ["WARN"]);
+async fn ring<DB: BankDb>(fixture: &Fixture<DB>) -> UnitOfWork<'static, DB> {
+    let mut uow = begin(fixture).await;
+    uow.raise(BellRang { times: 1 }).unwrap();
+    uow
+}
 
-    let without_commit = fixture.outbox.retry(|| async {
-        let mut uow = begin(&fixture).await;
-        uow.raise(E::default())
-    });
-    without_commit.await.unwrap();
-    assert_eq!(levels(&log, NO_COMMIT), ["WARN"]);
+async fn an_attempt_that_succeeds_without_add_or_commit_fails<DB: BankDb>(fixture: Fixture<DB>) {
+    for (case, text, events) in [
+        ("no commit", NO_COMMIT, 0),
+        ("no commit after a savepoint", NO_COMMIT, 0),
+        ("dropped before the commit", NO_ADD, 0),
+        ("dropped after the commit", NO_ADD, 1),
+    ] {
+        let result = fixture.outbox.retry(|| async {
+            let mut uow = ring(&fixture).await;
+            match case {
+                "no commit" => Ok(()),
+                "no commit after a savepoint" => {
+                    let savepoint = uow.savepoint().await?;
+                    uow.rollback_to(savepoint).await
+                }
+                "dropped before the commit" => {
+                    drop(Account::open("a"));
+                    uow.commit().await
+                }
+                _ => {
+                    let _account = Account::open("a");
+                    uow.commit().await
+                }
+            }
+        });
+        let error = result.await.unwrap_err();
+        let shown = error.to_string();
+        assert!(
+            shown.contains(text) && !error.is_transient(),
+            "{case}: {shown}"
+        );
+        assert_eq!(shown.contains("committed stands"), events == 1, "{case}");
+        assert_eq!(fixture.events().await, events, "{case}");
+    }
+}
+
+async fn an_attempt_that_has_committed_is_not_repeated<DB: BankDb>(fixture: Fixture<DB>) {
+    fixture.run_sql(SCHEMA).await;
+    fixture
+        .run_sql("INSERT INTO account VALUES ('a', 0, 1)")
+        .await;
+    let outbox = &fixture.outbox;
+    for (first, is_repeated, events) in [
+        ("commit", false, 1),
+        ("inner retry", false, 1),
+        ("joined", false, 1),
+        ("read", true, 0),
+        ("independent", true, 2),
+    ] {
+        let (attempts, before) = (AtomicUsize::new(0), fixture.events().await);
+        let commit = || async { ring(&fixture).await.commit().await };
+        let result = outbox.retry(|| async {
+            match first {
+                "commit" => commit().await?,
+                "inner retry" => outbox.retry(commit).await?,
+                "independent" => outbox.independently(commit()).await?,
+                "joined" => {
+                    let mut transaction = fixture.pool.begin().await?;
+                    let (context, event) = (MessageContext::new(), BellRang { times: 1 });
+                    outbox.raise_in(&mut transaction, context, event).await?;
+                    outbox.commit(transaction).await?;
+                }
+                _ => {
+                    let mut uow = begin(&fixture).await;
+                    uow.get_for_update::<Account>(&id("a")).await?;
+                    uow.commit().await?;
+                }
+            }
+            let mut uow = begin(&fixture).await;
+            let mut account = uow.get::<Account>(&id("a")).await?;
+            if attempts.fetch_add(1, Ordering::Relaxed) == 0 {
+                fixture
+                    .run_sql("UPDATE account SET version = version + 1")
+                    .await;
+            }
+            account.deposit_without_event(1);
+            uow.save(&mut account).await?;
+            uow.commit().await
+        });
+        let result = result.await;
+        assert_eq!(result.is_ok(), is_repeated, "{first}: {result:?}");
+        assert_eq!(fixture.events().await - before, events, "{first}");
+        if let Err(error) = result {
+            assert!(matches!(
+                error,
+                Error::Usage(UsageError::ConflictAfterCommit { .. })
+            ));
+            assert!(is_version_conflict(&error) && !error.is_transient());
+            assert!(error.to_string().contains("committed stands"), "{error}");
+        }
+    }
 }
 
 async fn a_dropped_unit_of_work_fails_the_commit_of_its_transaction<DB: BankDb, E>(

@@ -1,4 +1,4 @@
-//! The last attempt of `retry` locks the aggregate that has conflicted.
+//! The last attempt of `retry` locks the aggregates of the attempt that has conflicted.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 
@@ -29,6 +29,7 @@ mod servers {
         the_last_attempt_waits_for_a_writer_and_sees_its_children,
         #[ci(all)]
         the_wait_ends_with_a_conflict,
+        all_saved_aggregates_are_locked_in_the_order_of_commits,
         a_request_with_a_key_is_locked_too,
         a_joined_transaction_takes_no_lock,
     );
@@ -170,11 +171,7 @@ async fn each_load_locks_only_the_conflicting_row_in_the_last_attempt<DB: StockD
     }
 }
 
-async fn the_last_attempt_waits_for_a_writer_and_sees_its_children<DB: StockDb>(
-    fixture: Fixture<DB>,
-) {
-    fixture.run_sql(SCHEMA).await;
-    let (outbox, rival) = (&fixture.outbox, Rival::new(&fixture));
+async fn wait_for_a_waiter<DB: StockDb>(fixture: &Fixture<DB>) {
     let waiting = match DB::NAME {
         "MySQL" => {
             "SELECT count(*) FROM information_schema.processlist \
@@ -184,6 +181,71 @@ async fn the_last_attempt_waits_for_a_writer_and_sees_its_children<DB: StockDb>(
             "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
         }
     };
+    eventually!(fixture.number(waiting).await == 1);
+}
+
+/// The attempt loads and saves the second row first. While it waits for the first row, it must not hold the second.
+async fn all_saved_aggregates_are_locked_in_the_order_of_commits<DB: StockDb>(
+    fixture: Fixture<DB>,
+) {
+    fixture.run_sql(SCHEMA).await;
+    let (outbox, rival) = (&fixture.outbox, Rival::new(&fixture));
+    let sold = outbox.retry(|| async {
+        let is_last = rival.begin_attempt().await;
+        let mut uow = outbox.begin(MessageContext::new()).await?;
+        let mut other = outbox.begin(MessageContext::new()).await?;
+        if is_last {
+            other.get_for_update::<Stock>(&1).await?;
+        }
+        let (lamp, ()) = tokio::join!(uow.get::<Stock>(&2), async {
+            if is_last {
+                wait_for_a_waiter(&fixture).await;
+                other.get_for_update::<Stock>(&2).await.unwrap();
+            }
+            other.rollback().await.unwrap();
+        });
+        let (mut lamp, rug) = (lamp?, uow.get::<Stock>(&1).await?);
+        rival.after_load(&[]).await;
+        uow.save(&mut lamp).await?;
+        sell(uow, rug).await
+    });
+    sold.await.unwrap();
+    assert_eq!((rival.attempts(), fixture.number(SOLD).await), (10, 1));
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_wait_at_repeatable_read_fails_with_that_limit() {
+    let fixture = outbox_tests::postgres().await;
+    fixture.run_sql(SCHEMA).await;
+    let (outbox, rival) = (with_one_connection(&fixture).await, Rival::new(&fixture));
+    let level = "SET default_transaction_isolation = 'repeatable read'";
+    Postgres::run_sql(outbox.pool(), level).await;
+    let sold = outbox.retry(|| async {
+        rival.begin_attempt().await;
+        let mut uow = outbox.begin(MessageContext::new()).await?;
+        let mut writer = fixture.pool.begin().await?;
+        sqlx::query(OVERTAKE).execute(&mut *writer).await?;
+        let selling = async {
+            let stock = uow.get::<Stock>(&1).await?;
+            sell(uow, stock).await
+        };
+        let (sold, ()) = tokio::join!(selling, async {
+            wait_for_a_waiter(&fixture).await;
+            writer.commit().await.unwrap();
+        });
+        sold
+    });
+    let error = sold.await.unwrap_err();
+    assert!(error.to_string().contains("REPEATABLE READ"), "{error:?}");
+    assert_eq!((rival.attempts(), fixture.number(SOLD).await), (10, 0));
+}
+
+async fn the_last_attempt_waits_for_a_writer_and_sees_its_children<DB: StockDb>(
+    fixture: Fixture<DB>,
+) {
+    fixture.run_sql(SCHEMA).await;
+    let (outbox, rival) = (&fixture.outbox, Rival::new(&fixture));
     let sold = outbox.retry(|| async {
         let is_last = rival.begin_attempt().await;
         let mut uow = outbox.begin(MessageContext::new()).await?;
@@ -196,7 +258,7 @@ async fn the_last_attempt_waits_for_a_writer_and_sees_its_children<DB: StockDb>(
         let mut newer = writer.get_for_update::<Stock>(&1).await?;
         newer.lots.push(Lot { number: 7 });
         let (stock, written) = tokio::join!(uow.get::<Stock>(&1), async {
-            eventually!(fixture.number(waiting).await == 1);
+            wait_for_a_waiter(&fixture).await;
             sell(writer, newer).await
         });
         written.unwrap();
@@ -322,7 +384,7 @@ async fn sell_ordered(
         rival.after_load(&["rug", "lamp"]).await;
         sell(uow, stock).await
     });
-    sold.await
+    outbox.independently(sold).await
 }
 
 #[tokio::test]

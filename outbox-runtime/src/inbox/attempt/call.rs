@@ -110,7 +110,7 @@ impl HandlerCaller {
         }
         let mut work = context.typed.begin_work(transaction, cause);
         if !spans.is_empty() {
-            let running = (item.handler.name, work.connection_address());
+            let connection = work.connection_address();
             let rows = [first].into_iter().chain(more.iter().copied());
             let calls =
                 Vec::from_iter(rows.zip(messages).zip(spans).map(|((row, message), span)| {
@@ -121,7 +121,7 @@ impl HandlerCaller {
                     }
                 }));
             let function = Function(item.handler.registration, &context.states);
-            let group = in_handler(running, work.call_group(function, calls));
+            let group = in_handler(connection, work.call_group(function, calls));
             #[cfg(feature = "testing")]
             let group = context.service.fault_plan.apply(
                 item.handler.code(None),
@@ -147,7 +147,7 @@ impl HandlerCaller {
     ) -> Result<Called, Failure> {
         let (context, metadata, is_slice) =
             (&*self.context, &item.message.metadata, messages.len() > 1);
-        let running = (item.handler.name, work.connection_address());
+        let connection = work.connection_address();
         let handler = work.call(Arguments {
             handler: item.handler.registration,
             messages,
@@ -156,7 +156,7 @@ impl HandlerCaller {
             states: &context.states,
             pending: self.pending.clone(),
         });
-        let attempt = run(metadata.message_id, in_handler(running, handler));
+        let attempt = in_handler(connection, run(metadata.message_id, handler));
         #[cfg(feature = "testing")]
         let attempt = context.service.fault_plan.apply(
             item.handler.code(None),
@@ -186,9 +186,6 @@ impl HandlerCaller {
         } else {
             Effect::Committed
         };
-        if let (Some(forgotten), Effect::Committed) = (notes.forgotten, effect) {
-            forgotten.warn();
-        }
         Ok(Called {
             have_left: Vec::new(),
             work,
@@ -293,5 +290,6 @@ async fn run<F: Future<Output = Result<(), HandlerError>>>(
     let result = scope.as_mut().await;
     let notes = Notes::of(scope);
     result.map_err(|error| Failure::of_handler(&error).with_notes(&notes))?;
+    notes.check_dropped()?;
     Ok(notes)
 }

@@ -1,7 +1,7 @@
 //! Raises the failure event of a handler in the transaction that makes its message a dead letter.
 //!
 //! Others compensate on the event, so the message must have had no effect. The event has no aggregate, so it waits in no
-//! lane behind the dead letter. If it can't be built or stored, the dead letter commits without it.
+//! lane behind the dead letter. If it can't be built or is refused, the dead letter commits without it.
 //!
 //! With `final_failure`, that transaction also discards the message. Its inbox row makes a redelivery a duplicate in each
 //! release.
@@ -23,8 +23,6 @@ use crate::telemetry::metrics::EVENTS;
 
 /// The number of failure events of one handler in a chain of causes. A saga may try a second card, but a loop ends.
 const MAX_ROUNDS: u32 = 3;
-/// The number of further writes after a transient error, such as a lock timeout.
-const RETRIES: u32 = 2;
 
 const RECORDING: &str = "recording the failure of a dead letter";
 
@@ -228,21 +226,13 @@ impl Parking {
         cause: &MessageContext,
         event: &dyn AnyEvent,
     ) -> Result<Result<u64, String>, Error> {
-        let mut retries = 0..RETRIES;
-        loop {
-            return Ok(
-                match self
-                    .context
-                    .typed
-                    .write_event(transaction, cause, event)
-                    .await?
-                {
-                    Ok(()) => Ok(1),
-                    Err(Error::DuplicateEvent { .. }) => Ok(0),
-                    Err(error) if error.is_transient() && retries.next().is_some() => continue,
-                    Err(error) => Err(error_text::of_error(&error)),
-                },
-            );
+        let typed = &self.context.typed;
+        match typed.write_event(transaction, cause, event).await? {
+            Ok(()) => Ok(Ok(1)),
+            Err(Error::DuplicateEvent { .. }) => Ok(Ok(0)),
+            // After a serialization failure, only a new transaction can succeed.
+            Err(error) if error.is_transient() => Err(error),
+            Err(error) => Ok(Err(error_text::of_error(&error))),
         }
     }
 }

@@ -163,6 +163,18 @@ pub trait TransactionStore: Database {
         number: i64,
     ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send;
 
+    /// Whether a statement has failed because a row is newer than the snapshot of its transaction.
+    fn is_stale_snapshot(_error: &sqlx::Error) -> bool {
+        false
+    }
+
+    /// Whether the transaction may have written. It is `true` if the database can't tell.
+    fn has_written(
+        _connection: &mut Self::Connection,
+    ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send {
+        async { Ok(true) }
+    }
+
     /// Runs SQL without arguments, such as `SAVEPOINT`.
     fn run(
         connection: &mut Self::Connection,

@@ -4,6 +4,7 @@ mod conflict;
 mod http;
 mod once;
 mod text;
+mod usage;
 mod variants;
 
 #[cfg(any(feature = "sqlx-sqlite", feature = "sqlx-mysql"))]
@@ -16,4 +17,5 @@ pub(super) use codes::of_sqlstate;
 pub(crate) use codes::{Cause, classify, unless_denied};
 pub(crate) use conflict::ConflictMark;
 pub use once::OnceError;
+pub use usage::UsageError;
 pub use variants::Error;

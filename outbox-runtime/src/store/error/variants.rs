@@ -1,4 +1,4 @@
-use super::{ConflictMark, OnceError, causes, text};
+use super::{ConflictMark, OnceError, UsageError, causes, text};
 use crate::domain::{ContextError, EncodeError, ForwardError, KeyError};
 use crate::store::commit::storable::UnstorableValue;
 use crate::store::mapping::MappingProblem;
@@ -8,8 +8,7 @@ use crate::store::mapping::MappingProblem;
 /// If a method of a unit of work fails, none of its changes and events are stored. The exception is
 /// [`CommitOutcomeUnknown`](Self::CommitOutcomeUnknown).
 ///
-/// `Debug` prints the message and its causes. It leaves out values that a database has rejected, so the
-/// error can be logged.
+/// `Debug` prints the message and its causes. It leaves out rejected values, so the error can be logged.
 ///
 /// ```
 /// fn is_missing(error: &outbox_runtime::Error) -> bool {
@@ -271,6 +270,9 @@ pub enum Error {
     /// [`begin_once`](crate::Outbox::begin_once) or its commit has refused a request.
     #[error(transparent)]
     Once(#[from] OnceError),
+    /// The program uses a unit of work in a way that would lose or repeat an effect.
+    #[error(transparent)]
+    Usage(#[from] UsageError),
     /// The joined SQLite transaction is deferred, and could not get the write lock.
     #[error(
         "the joined SQLite transaction could not get the write lock; begin it with \
@@ -282,9 +284,7 @@ pub enum Error {
         source: sqlx::Error,
     },
     /// An earlier operation of the unit of work failed or was cancelled.
-    #[error(
-        "an earlier operation of this unit of work failed or was cancelled; roll it back and begin a new one"
-    )]
+    #[error("an earlier operation of this unit of work failed or was cancelled; roll it back")]
     MustRollBack,
     /// The connection to join has no open transaction.
     #[error("the connection has no open transaction; begin one with `pool.begin()` and join it")]

@@ -57,6 +57,16 @@ impl TransactionStore for Postgres {
             .map(drop)
     }
 
+    fn is_stale_snapshot(error: &sqlx::Error) -> bool {
+        let code = error.as_database_error().and_then(|error| error.code());
+        code.as_deref() == Some("40001")
+    }
+
+    async fn has_written(connection: &mut PgConnection) -> SqlResult<bool> {
+        let query = sqlx::query_scalar(super::commit_sql::HAS_WRITTEN);
+        query.fetch_one(connection).await
+    }
+
     async fn limit_lock_waits(connection: &mut PgConnection, limit: Duration) -> SqlResult<bool> {
         let query = sqlx::query_scalar(include_str!("sql/lock_waits.sql"));
         query.bind(limit.as_secs_f64()).fetch_one(connection).await

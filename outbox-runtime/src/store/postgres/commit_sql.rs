@@ -23,7 +23,8 @@ pub(super) const CONFLICT: &str = "outbox-conflict:";
 
 /// True only in a transaction that has written before this statement, and so is still open. The main query reads it before
 /// any insert begins, and a part with several readers is computed once.
-const HAS_WRITTEN: &str = "SELECT pg_current_xact_id_if_assigned() IS NOT NULL AS has_written";
+pub(super) const HAS_WRITTEN: &str =
+    "SELECT pg_current_xact_id_if_assigned() IS NOT NULL AS has_written";
 
 /// The inserts of stored, scheduled and rescheduled events.
 pub(super) type Inserts = [Option<InsertShape>; 3];

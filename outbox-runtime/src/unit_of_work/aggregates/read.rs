@@ -15,6 +15,8 @@ use crate::unit_of_work::work::UnitOfWork;
 const IDS_PER_QUERY: usize = 1_000;
 
 const LOADING: &str = "loading an aggregate";
+const LOCKING_IN_SNAPSHOT: &str = "locking an aggregate for the last attempt of `retry`, which can't wait for another \
+    writer at REPEATABLE READ or SERIALIZABLE; use READ COMMITTED for an aggregate that changes all the time";
 
 #[derive(Clone, Copy)]
 pub(super) enum Wanted<'a> {
@@ -120,10 +122,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             }
             None => self.query(kind, wanted, lock).await?,
         };
-        if let Some(busy) = found.iter().find(|one| self.retry_lock.wants(one))
-            && lock == RowLock::None
-        {
-            Box::pin(self.lock_for_retry(kind, busy.id())).await?;
+        if lock == RowLock::None && found.iter().any(|one| self.retry_lock.wants(one)) {
+            Box::pin(self.lock_for_retry()).await?;
             found = Box::pin(self.query(kind, wanted, lock)).await?;
         }
         if is_plain {
@@ -152,25 +152,36 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         Ok(found)
     }
 
-    /// Locks an aggregate for the last attempt of `retry`, with a limit on the wait.
-    async fn lock_for_retry(
-        &mut self,
-        kind: &'static AggregateKind<DB>,
-        id: &dyn IdValue,
-    ) -> Result<(), Error> {
+    /// Locks the aggregates for the last attempt of `retry`, with a limit on each wait.
+    async fn lock_for_retry(&mut self) -> Result<(), Error> {
         let [limit, restore] = DB::AROUND_RETRY_LOCK.map(str::to_owned);
         let connection = self.access.writer(&self.outbox).await?;
         self.retry_lock.is_taken = true;
+        let all = self.retry_lock.in_order::<DB>();
         let lock = async {
             DB::run(connection, limit).await?;
-            let locked = kind.load(connection, &[id], RowLock::ForUpdate).await;
+            let mut locked = Ok(());
+            for (kind, id) in all {
+                locked = kind
+                    .load(connection, &[id], RowLock::ForUpdate)
+                    .await
+                    .map(drop);
+                if locked.is_err() {
+                    break;
+                }
+            }
             // After a failure too, because a rollback to a savepoint need not restore it.
             locked.and(DB::run(connection, restore).await)
         };
         let lock = lock.map_err(Error::database(LOADING));
         let locked = self.outbox.inner.unless_lost(LOADING, lock).await;
-        // Each error counts, because a view or a custom load may support no lock.
-        locked.map_err(|error| self.retry_lock.give_up(error))
+        locked.map_err(|error| match error {
+            Error::Database { source, .. } if DB::is_stale_snapshot(&source) => {
+                Error::database(LOCKING_IN_SNAPSHOT)(source)
+            }
+            // Each error counts, because a view or a custom load may support no lock.
+            error => self.retry_lock.give_up(error),
+        })
     }
 
     async fn query(

@@ -132,6 +132,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         }
         let earlier_writes = self.stage.batch.rows.len();
         self.step.tracker.changed(kind.name);
+        if change != Change::Insert {
+            self.retry_lock.add(aggregate);
+        }
         let flag = self.flag();
         aggregate.root_mut().depend_on(flag);
         let expected_version = aggregate.root().version();

@@ -82,6 +82,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             .remove_recurring(connection, &name)
             .await;
         let existed = existed.map_err(Error::database(CHANGING))?;
+        if existed {
+            self.step.tracker.changed(E::NAME);
+            self.step.tracker.flushed();
+        }
         self.step.finish();
         Ok(existed)
     }

@@ -192,6 +192,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         for key in keys {
             self.stage.cancelled(event_type, key);
         }
+        if is_cancelled {
+            self.step.tracker.changed(event_type);
+            self.step.tracker.flushed();
+        }
         self.step.finish();
         Ok(is_cancelled)
     }

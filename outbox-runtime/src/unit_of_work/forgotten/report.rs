@@ -24,23 +24,11 @@ pub(crate) enum Forgotten {
          `rollback` if this is intended"
     )]
     Commit(&'static str),
-    /// Has the consumer.
-    #[error(
-        "consumer `{0}` writes in a second transaction inside of its handler, so each retry repeats that effect; let \
-         your repositories use the handler's unit of work"
-    )]
-    HandlersTransaction(&'static str),
-    /// Has the operation.
-    #[error(
-        "the request `{0}` commits an `Err` as its answer, and its changes too; call `reject` instead of `commit` to \
-         store only the answer"
-    )]
-    Reject(&'static str),
 }
 
 impl Forgotten {
     /// Logs a mistake, once for each type.
-    pub(crate) fn warn(self) {
+    pub(super) fn warn(self) {
         if self.is_first(true) {
             warn!(parent: log_parent(), "{self}");
         }

@@ -1,6 +1,5 @@
 //! What happens during the call of a handler, or during an attempt of `Outbox::retry`.
 
-use std::cell::Cell;
 use std::fmt::Display;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::pin::Pin;
@@ -11,49 +10,21 @@ use tokio::task::futures::TaskLocalFuture;
 use super::report::Forgotten;
 use crate::domain::{FirstEvent, Stamp};
 use crate::lock::lock;
-use crate::store::Error;
+use crate::store::{Error, UsageError};
 use crate::unit_of_work::retry_lock::{Conflict, RetryLock};
 
 tokio::task_local! {
     /// Only one task uses it. With a `RefCell`, the future of `Outbox::retry` could not be `Sync`.
     static NOTES: Mutex<Notes>;
-    /// A scope of `Outbox::retry` within a handler keeps it.
-    static HANDLER: RunningHandler;
-}
-
-/// The consumer's name, and the address of the handler's connection.
-type RunningHandler = (&'static str, Cell<Option<usize>>);
-
-/// Runs the handler of a consumer.
-pub(crate) fn in_handler<F: Future>(
-    (consumer, connection): (&'static str, Option<usize>),
-    code: F,
-) -> TaskLocalFuture<RunningHandler, F> {
-    HANDLER.scope((consumer, Cell::new(connection)), code)
-}
-
-/// Records the address of a connection that the running handler has got after its start.
-pub(crate) fn note_connection(connection: usize) {
-    let _ = HANDLER.try_with(|(_, own)| own.set(Some(connection)));
-}
-
-/// Reports a commit by the user's code, if a handler runs.
-pub(crate) fn note_own_commit() {
-    let _ = HANDLER.try_with(|(consumer, _)| Forgotten::HandlersTransaction(consumer).warn());
-}
-
-/// Reports a write into another transaction than that of the running handler. sqlx can commit it unnoticed.
-pub(crate) fn note_joined_write(connection: usize) {
-    if HANDLER.try_with(|(_, own)| own.get() != Some(connection)) == Ok(true) {
-        note_own_commit();
-    }
 }
 
 /// What has happened in a scope.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub(crate) struct Notes {
-    /// The first change that was dropped. It is a mistake if the scope ends with `Ok`.
-    pub(crate) forgotten: Option<Forgotten>,
+    /// The last change that was dropped, and when. It is a mistake if the scope ends with `Ok`.
+    forgotten: Option<(Forgotten, Stamp)>,
+    /// Whether a transaction with changes was committed.
+    pub(crate) has_committed: bool,
     /// The hash of an id that was not found, and whose `add` then failed with [`Error::AlreadyExists`].
     pub(crate) lost_race: Option<u64>,
     /// The last version conflict. The last attempt of `retry` begins with that of an earlier one.
@@ -71,7 +42,20 @@ pub(crate) fn scoped<F: Future>(code: F) -> TaskLocalFuture<Mutex<Notes>, F> {
     scoped_with(None, code)
 }
 
-/// Like [`scoped`], but the unit of work that had `conflict` locks its aggregate.
+/// Runs `code` in a scope. It fails if it succeeds with dropped changes.
+pub(crate) fn scoped_sync<T, E>(
+    code: impl FnOnce() -> Result<T, E>,
+    failure: fn(UsageError) -> E,
+) -> Result<T, E> {
+    super::observe_aggregates();
+    NOTES.sync_scope(Mutex::default(), || {
+        let value = code()?;
+        check_dropped_since(Stamp::default()).map_err(failure)?;
+        Ok(value)
+    })
+}
+
+/// Like [`scoped`], but the unit of work that had `conflict` locks its aggregates.
 pub(crate) fn scoped_with<F: Future>(
     conflict: Option<Box<Conflict>>,
     code: F,
@@ -86,7 +70,7 @@ pub(crate) fn scoped_with<F: Future>(
 
 /// Numbers a new unit of work, unless a handler runs, whose transaction can have other locks.
 pub(crate) fn note_begin(own: &mut RetryLock) {
-    if HANDLER.try_with(|_| ()).is_err() {
+    if !super::handler::is_running() {
         note(|notes| {
             notes.units += 1;
             own.unit = notes.units;
@@ -106,6 +90,17 @@ impl Notes {
         notes.into_inner().unwrap_or_else(PoisonError::into_inner)
     }
 
+    /// Fails if changes were dropped. Call it if the scope has ended with `Ok`.
+    pub(crate) fn check_dropped(&self) -> Result<(), UsageError> {
+        match self.forgotten {
+            Some((forgotten, _)) => Err(UsageError::DroppedChanges {
+                reason: forgotten.to_string(),
+                has_committed: self.has_committed,
+            }),
+            None => Ok(()),
+        }
+    }
+
     /// Records whether the latest error is a lost race.
     pub(crate) fn add_error(&mut self, error: &Error) {
         self.lost_race = match error {
@@ -120,6 +115,21 @@ impl Notes {
     }
 }
 
+pub(crate) fn is_in_scope() -> bool {
+    note(|_| ())
+}
+
+/// Fails if changes were dropped in the current scope after `since`.
+pub(super) fn check_dropped_since(since: Stamp) -> Result<(), UsageError> {
+    let check = |notes: &Notes| match notes.forgotten {
+        Some((_, at)) if at > since => notes.check_dropped(),
+        _ => Ok(()),
+    };
+    NOTES
+        .try_with(|notes| check(&lock(notes)))
+        .unwrap_or(Ok(()))
+}
+
 /// Changes the notes of the current scope. Returns whether there is one.
 fn note(change: impl FnOnce(&mut Notes)) -> bool {
     NOTES.try_with(|notes| change(&mut lock(notes))).is_ok()
@@ -128,16 +138,17 @@ fn note(change: impl FnOnce(&mut Notes)) -> bool {
 /// Returns whether there is a scope.
 pub(super) fn aggregate_dropped(event: FirstEvent) -> bool {
     note(|notes| {
-        if event.raised_at > notes.rolled_back_at {
-            let forgotten = Forgotten::Add(event.event_type);
-            notes.forgotten.get_or_insert(forgotten);
+        // A rollback excuses an aggregate, so it must not replace a unit of work.
+        let has_unit = matches!(notes.forgotten, Some((Forgotten::Commit(_), _)));
+        if event.raised_at > notes.rolled_back_at && !has_unit {
+            notes.forgotten = Some((Forgotten::Add(event.event_type), Stamp::next()));
         }
     })
 }
 
 /// Returns whether there is a scope.
 pub(super) fn unit_dropped(forgotten: Forgotten) -> bool {
-    note(|notes| notes.forgotten = Some(forgotten))
+    note(|notes| notes.forgotten = Some((forgotten, Stamp::next())))
 }
 
 /// Notes a rollback or a failed unit of work. The new aggregates that exist until then are not reported.
@@ -146,13 +157,16 @@ pub(super) fn note_rollback() {
         notes.rolled_back_at = Stamp::next();
         notes
             .forgotten
-            .take_if(|forgotten| matches!(forgotten, Forgotten::Add(_)));
+            .take_if(|(forgotten, _)| matches!(forgotten, Forgotten::Add(_)));
     });
 }
 
-/// A commit after a lost race shows that the code has handled the error, so it must not be repeated.
-pub(super) fn note_commit() {
-    note(|notes| notes.lost_race = None);
+/// Notes a commit. After a lost race, it shows that the code has handled the error.
+pub(crate) fn note_commit(has_stored: bool) {
+    note(|notes| {
+        notes.has_committed |= has_stored;
+        notes.lost_race = None;
+    });
 }
 
 pub(super) fn note_miss(aggregate_type: &str, id: &impl Display) {

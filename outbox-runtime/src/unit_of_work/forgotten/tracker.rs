@@ -4,6 +4,8 @@ use super::dropped::JoinMark;
 use super::report::Forgotten;
 use super::scope;
 use super::tasks::{End, Task};
+use crate::domain::Stamp;
+use crate::store::UsageError;
 
 /// Knows whether a unit of work has changes, and reports how it ends.
 ///
@@ -12,14 +14,30 @@ use super::tasks::{End, Task};
 pub(crate) struct Tracker {
     /// The task that began the unit of work; `None` after its end.
     task: Option<Task>,
+    began_at: Stamp,
     is_joined: bool,
     pub(crate) mark: Option<JoinMark>,
-    /// The type of the first aggregate or event that a drop would lose.
-    change: Option<&'static str>,
-    /// Whether the unit of work has had a change, or the user's SQL may have made one.
-    has_written: bool,
+    pub(crate) changes: Changes,
     /// Whether an aggregate was not found after the last change, which explains an early return.
     has_missed: bool,
+}
+
+/// What a unit of work has changed. A rollback to a savepoint restores it.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct Changes {
+    /// The type of the first aggregate or event that a drop would lose.
+    first: Option<&'static str>,
+    pub(crate) writes: Writes,
+}
+
+/// Whether the commit of a unit of work stores anything.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Writes {
+    #[default]
+    None,
+    /// The user has had the connection.
+    Possible,
+    Certain,
 }
 
 impl Tracker {
@@ -27,6 +45,7 @@ impl Tracker {
         super::observe_aggregates();
         Self {
             task: Some(Task::begin_unit()),
+            began_at: Stamp::next(),
             is_joined,
             ..Self::default()
         }
@@ -34,21 +53,30 @@ impl Tracker {
 
     /// Records a change of an aggregate, or an event, of this type.
     pub(crate) fn changed(&mut self, type_name: &'static str) {
-        self.change.get_or_insert(type_name);
-        self.has_written = true;
+        self.changes.first.get_or_insert(type_name);
+        self.changes.writes = Writes::Certain;
         self.has_missed = false;
     }
 
     /// Records that the staged changes are written. In a joined transaction, a drop does not lose them.
     pub(crate) const fn flushed(&mut self) {
-        self.has_written = true;
         if self.is_joined {
-            self.change = None;
+            self.changes.first = None;
         }
     }
 
-    pub(crate) const fn has_written(&self) -> bool {
-        self.has_written
+    /// Records that the user can run SQL.
+    pub(crate) fn lent_connection(&mut self) {
+        self.changes.writes = self.changes.writes.max(Writes::Possible);
+    }
+
+    pub(crate) fn may_write(&self) -> bool {
+        self.changes.writes != Writes::None
+    }
+
+    /// Fails if other changes were dropped while the unit of work was open. Its commit would store only a part.
+    pub(crate) fn check_dropped(&self) -> Result<(), UsageError> {
+        scope::check_dropped_since(self.began_at)
     }
 
     /// Records that a load by id has found nothing.
@@ -59,11 +87,8 @@ impl Tracker {
 
     pub(crate) fn committed(&mut self) {
         if let Some(task) = self.task.take() {
-            scope::note_commit();
-            let has_written = self.has_written;
-            if has_written && !self.is_joined {
-                scope::note_own_commit();
-            }
+            let has_written = self.may_write();
+            scope::note_commit(has_written && !self.is_joined);
             task.end_unit(End::Committed { has_written });
         }
     }
@@ -75,8 +100,8 @@ impl Tracker {
         }
     }
 
-    pub(crate) fn rolled_back_to_savepoint(&mut self) {
-        self.change = None;
+    pub(crate) fn rolled_back_to_savepoint(&mut self, before: Changes) {
+        self.changes = before;
         scope::note_rollback();
         if let Some(task) = self.task {
             task.roll_back_part();
@@ -91,11 +116,11 @@ impl Tracker {
         let Some(task) = self.task.take() else {
             return;
         };
-        if let Some((mark, change)) = self.mark.take().zip(self.change) {
+        if let Some((mark, change)) = self.mark.take().zip(self.changes.first) {
             mark.dropped_with(change);
         }
         let mut end = End::RolledBack;
-        if let Some(forgotten) = self.change.map(Forgotten::Commit) {
+        if let Some(forgotten) = self.changes.first.map(Forgotten::Commit) {
             if !scope::unit_dropped(forgotten) && !self.has_missed {
                 forgotten.inform();
             }

@@ -143,9 +143,7 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
             return Ok(None);
         };
         self.check_staged()?;
-        if let Some(forgotten) = notes.forgotten {
-            forgotten.warn();
-        }
+        notes.check_dropped().map_err(Error::from)?;
         Ok(Some((number, self)))
     }
 }

@@ -10,8 +10,7 @@ use super::request::OnceRequest;
 use super::reserve::RequestKey;
 use crate::domain::{InvalidValue, MessageContext};
 use crate::store::commit::storable;
-use crate::store::{AnswerRow, Backend, Error, OnceError, RequestRow};
-use crate::unit_of_work::forgotten::Forgotten;
+use crate::store::{AnswerRow, Backend, Error, OnceError, RequestRow, UsageError};
 use crate::unit_of_work::transaction::access::Link;
 use crate::unit_of_work::{Outbox, UnitOfWork};
 
@@ -128,17 +127,35 @@ impl<DB: Backend> Outbox<DB> {
 impl<DB: Backend, A: Serialize + DeserializeOwned> OnceUnitOfWork<DB, A> {
     /// Commits the key, the answer, and all changes and events in one transaction. Returns the answer.
     ///
-    /// The answer is stored as JSON of at most 256 KiB. An `Err` commits the changes too, and logs a warning. To store
-    /// an answer without them, use [`reject`](Self::reject).
+    /// The answer is stored as JSON of at most 256 KiB.
     ///
     /// # Errors
+    /// [`UsageError::ChangesWithError`] if the answer is an `Err`, and the unit of work has changes or has lent its
+    /// [`connection`](UnitOfWork::connection). Use [`reject`](Self::reject) for such an answer.
+    ///
     /// [`OnceError::Encode`], [`OnceError::AnswerTooLarge`] or [`Error::Unstorable`] if the answer can't be stored and
     /// read back, and the errors of [`UnitOfWork::commit`]. Nothing is stored and the key is free, except possibly after
     /// [`Error::CommitOutcomeUnknown`].
     ///
     /// # Cancel safety
     /// A cancelled commit has stored either everything or nothing. Repeat the request to get its answer.
-    pub async fn commit(mut self, answer: A) -> Result<A, Error> {
+    pub async fn commit(self, answer: A) -> Result<A, Error> {
+        if self.inner.step.tracker.may_write() && is_error(&answer) {
+            self.rollback().await?;
+            return Err(UsageError::ChangesWithError.into());
+        }
+        self.commit_with_error(answer).await
+    }
+
+    /// Like [`commit`](Self::commit), but also commits the changes if the answer is an `Err`. For example, a failed login
+    /// can count its attempt.
+    ///
+    /// # Errors
+    /// The other errors of [`commit`](Self::commit).
+    ///
+    /// # Cancel safety
+    /// See [`commit`](Self::commit).
+    pub async fn commit_with_error(mut self, answer: A) -> Result<A, Error> {
         if let Some(request) = self.request {
             self.inner.step.begin()?;
             // `mem::swap` can replace the unit of work.
@@ -146,9 +163,6 @@ impl<DB: Backend, A: Serialize + DeserializeOwned> OnceUnitOfWork<DB, A> {
                 return Err(Error::MustRollBack);
             }
             let json = encode(request.operation, &answer)?;
-            if json.starts_with(r#"{"Err":"#) && self.inner.step.tracker.has_written() {
-                Forgotten::Reject(request.operation).warn();
-            }
             self.inner.stage.answer(AnswerRow { request, json });
             self.inner.step.finish();
         }
@@ -192,6 +206,15 @@ impl<DB: Backend, A: Serialize + DeserializeOwned> OnceUnitOfWork<DB, A> {
     pub async fn rollback(self) -> Result<(), Error> {
         self.inner.rollback().await
     }
+}
+
+/// Whether an answer is serialized as the variant `Err`.
+fn is_error(answer: &impl Serialize) -> bool {
+    const TAG: &[u8] = br#"{"Err":"#;
+    let mut start = [0; TAG.len()];
+    // It stops with an error when the buffer is full.
+    let _ = serde_json::to_writer(start.as_mut_slice(), answer);
+    start == TAG
 }
 
 fn encode<A: Serialize + DeserializeOwned>(

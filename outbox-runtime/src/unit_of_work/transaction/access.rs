@@ -1,7 +1,7 @@
 use crate::domain::Tenants;
 use crate::service::{Connection, WriteTransaction};
 use crate::store::{Backend, Begin, Error};
-use crate::unit_of_work::forgotten::note_connection;
+use crate::unit_of_work::forgotten::{check_own_transaction, note_connection};
 use crate::unit_of_work::group::{Member, USES_CONNECTION};
 use crate::unit_of_work::outbox::Outbox;
 
@@ -102,6 +102,10 @@ impl<'a, DB: Backend> Access<'a, DB> {
             note_connection(std::ptr::from_mut(self.connection()?).addr());
         }
         if let Link::Idle | Link::Reading(_) = self.link {
+            if DB::CAPABILITIES.has_single_writer {
+                // It would wait for the transaction of its handler.
+                check_own_transaction(None)?;
+            }
             // Return the connection before the transaction acquires one, so that a pool with one
             // connection is enough.
             self.link = Link::Idle;

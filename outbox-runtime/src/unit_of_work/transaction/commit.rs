@@ -11,6 +11,7 @@ use crate::service::{AfterCommit, Service, WriteTransaction, dead_connection, fa
 use crate::store::{self, Backend, Begin, Error, Signal};
 use crate::telemetry::metrics::{COMMIT_DURATION, EVENTS};
 use crate::telemetry::spans;
+use crate::unit_of_work::forgotten::{Writes, check_own_transaction, is_in_scope};
 use crate::unit_of_work::saga_effects::SagaEffects;
 use crate::unit_of_work::work::UnitOfWork;
 
@@ -75,7 +76,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// In these cases, nothing is stored: [`Error::VersionConflict`], [`Error::AlreadyExists`] or
     /// [`Error::DuplicateEvent`] if another unit of work was committed first; [`Error::UnsavedEvents`] if an
     /// aggregate raised events after its last save; [`Error::EventTooLarge`]; [`Error::MustRollBack`] after an earlier failure;
-    /// [`Error::Database`] if the database fails.
+    /// [`Error::Usage`] for a second unit of work in a handler; [`Error::Database`] if the database fails.
     ///
     /// [`Error::CommitOutcomeUnknown`] if the connection was lost during the commit. The changes may be
     /// stored or not.
@@ -173,6 +174,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             return Err(Error::MustRollBack);
         }
         self.stage.check_saved()?;
+        if self.step.tracker.may_write() && is_in_scope() {
+            Box::pin(self.check_usage()).await?;
+        }
         if must_check {
             self.check_transaction().await?;
         }
@@ -202,6 +206,37 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             flags: std::mem::take(&mut self.flags),
             needs_check: self.needs_check,
         })
+    }
+
+    /// Refuses a commit by the code of a handler or of `retry`, if it is a mistake.
+    async fn check_usage(&mut self) -> Result<(), Error> {
+        if self.step.tracker.changes.writes == Writes::Possible && !self.is_joined {
+            let has_written = DB::has_written(self.access.writer(&self.outbox).await?)
+                .await
+                .map_err(Error::database(store::CONTINUING))
+                .map_err(|error| self.retry_lock.explain(error))?;
+            self.step.tracker.changes.writes = if has_written {
+                Writes::Certain
+            } else {
+                Writes::None
+            };
+        }
+        self.check_second_transaction()?;
+        Ok(self.step.tracker.check_dropped()?)
+    }
+
+    /// Refuses its changes if a handler runs, unless it has joined the handler's transaction.
+    pub(in crate::unit_of_work) fn check_second_transaction(&self) -> Result<(), Error> {
+        if self.step.tracker.changes.writes != Writes::Certain {
+            return Ok(());
+        }
+        let joined = match &self.access.link {
+            Link::Joined(connection) => {
+                Some(std::ptr::from_ref::<DB::Connection>(connection).addr())
+            }
+            _ => None,
+        };
+        Ok(check_own_transaction(joined)?)
     }
 }
 

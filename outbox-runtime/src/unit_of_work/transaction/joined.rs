@@ -5,7 +5,10 @@ use sqlx::Transaction;
 use super::access::Link;
 use crate::domain::{CommitFlag, MessageContext};
 use crate::store::{Backend, Error};
-use crate::unit_of_work::forgotten::{JoinMark, dropped_change, note_joined_write};
+use crate::unit_of_work::forgotten::{
+    JoinMark, check_own_transaction, dropped_change, is_in_scope, note_commit,
+    transaction_committed,
+};
 use crate::unit_of_work::outbox::Outbox;
 use crate::unit_of_work::work::UnitOfWork;
 
@@ -99,7 +102,7 @@ impl<DB: Backend> Outbox<DB> {
     /// # Errors
     /// [`Error::Database`] if nothing was committed, [`Error::CommitOutcomeUnknown`] if the connection was
     /// lost during the commit. [`Error::DroppedUnitOfWork`] if a unit of work has joined this transaction, and was dropped
-    /// with changes that it had not written.
+    /// with changes that it had not written. [`Error::Usage`] in a handler, which must use its own transaction.
     ///
     /// # Cancel safety
     /// After a cancelled call, the transaction is either committed completely or not at all.
@@ -114,13 +117,20 @@ impl<DB: Backend> Outbox<DB> {
                 .await
                 .map_err(Error::database(AFTER_FAILURE))?,
         };
+        let has_written = is_in_scope()
+            && DB::has_written(&mut transaction)
+                .await
+                .map_err(Error::database(AFTER_FAILURE))?;
+        if has_written {
+            check_own_transaction(None)?;
+        }
         DB::commit_checked(&mut transaction)
             .await
             .map_err(Error::committing)?;
         drop(transaction);
         self.inner.joined.committed(&joined);
-        crate::unit_of_work::forgotten::transaction_committed();
-        crate::unit_of_work::forgotten::note_own_commit();
+        transaction_committed();
+        note_commit(has_written);
         self.wake();
         self.inner.unannounced.finish().await;
         Ok(())
@@ -164,9 +174,6 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     pub(super) async fn record_joined(&mut self, flags: Vec<CommitFlag>) -> Result<(), Error> {
         let failed = |error| Error::database("recording a joined unit of work")(error);
         let connection = self.access.writer(&self.outbox).await?;
-        if self.step.tracker.has_written() {
-            note_joined_write(std::ptr::from_mut(connection).addr());
-        }
         let mut recorded = self.step.tracker.mark.as_ref().map(|mark| mark.number);
         // Savepoints slow a transaction down. A mark in a setting is already the record.
         if let Some(number) = recorded.take_if(|_| !DB::CAPABILITIES.has_settings) {

@@ -53,6 +53,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             watched: self.stage.watched(),
             cancellations: self.stage.cancellations(),
             flags: self.flags.len(),
+            changes: self.step.tracker.changes,
         });
         self.flags.push(CommitFlag::default());
         Ok(Savepoint(number))
@@ -72,7 +73,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     pub async fn rollback_to(&mut self, savepoint: Savepoint) -> Result<(), Error> {
         let (index, open) = self.open_savepoint(&savepoint)?;
         self.step.begin_unchecked();
-        self.step.tracker.rolled_back_to_savepoint();
+        self.step.tracker.rolled_back_to_savepoint(open.changes);
         drop(self.stage.take_rows());
         self.stage
             .truncate(open.events, open.watched, open.cancellations);
@@ -103,7 +104,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// Like [`connection`](Self::connection), for statements of the runtime. If they are interrupted, the unit of work can't
     /// commit, so follow them with [`finish_step`](Self::finish_step) or a rollback to a savepoint.
     pub(crate) async fn begin_step(&mut self) -> Result<&mut DB::Connection, Error> {
-        self.connection().await?;
+        self.flush().await?;
+        self.needs_check = true;
         self.step.begin()?;
         self.access.writer(&self.outbox).await
     }

@@ -179,7 +179,6 @@ async fn a_rollback_cancels_nothing<DB: TestDatabase>(fixture: Fixture<DB>) {
     assert_eq!(jobs.started(), [1]);
 }
 
-/// A process logs each kind of forgotten commit once.
 #[tokio::test]
 async fn a_forgotten_commit_is_reported_on_sqlite() {
     let fixture = outbox_tests::sqlite().await;
@@ -188,9 +187,12 @@ async fn a_forgotten_commit_is_reported_on_sqlite() {
         let mut uow = fixture.outbox.begin(MessageContext::new()).await?;
         uow.cancel_job(&job).await
     };
-    let (log, _recording) = outbox_tests::Log::record();
-    assert_eq!(fixture.outbox.retry(forget).await.unwrap(), Cancelled);
-    assert!(log.text().contains("(a cancelled job) are not stored"));
+    let error = fixture.outbox.retry(forget).await.unwrap_err();
+    assert!(
+        error
+            .to_string()
+            .contains("(a cancelled job) are not stored")
+    );
     assert_eq!(state(&fixture.outbox, &job).await, JobState::Waiting);
 }
 

@@ -203,12 +203,12 @@ impl Report for OfService<'_, Page> {
             [
                 message.id.to_string(),
                 message.state.as_str().to_owned(),
-                or_dash(message.reason.map(ParkReason::as_str)),
                 consumer(message.consumer.as_deref()),
                 shorten(message.tenant.as_deref().unwrap_or_default(), 100),
                 shorten(&message.event_type, 60),
                 shorten(&or_dash(message.aggregate_id.as_ref()), 100),
                 shorten(&or_dash(message.correlation_id.as_ref()), 100),
+                or_dash(message.reason.map(ParkReason::as_str)),
                 shorten(&or_dash(message.last_cause.as_ref()), MAX_ERROR),
             ]
         };
@@ -217,12 +217,12 @@ impl Report for OfService<'_, Page> {
             [
                 "id",
                 "state",
-                "reason",
                 "consumer",
                 "tenant",
                 "event",
                 "aggregate",
                 "correlation id",
+                "reason",
                 "error",
             ],
             result.messages.iter().map(row),

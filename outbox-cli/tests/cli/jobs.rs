@@ -73,7 +73,8 @@ async fn a_running_job_and_its_queue_are_shown<DB: TestDatabase>(fixture: Fixtur
     assert_fields(&status["rate_queues"][0], "call wait");
 
     let list = outbox(url, "messages list --state waiting").await;
-    list.check(0, &["2 of them wait for a rate limit, the last until 20"]);
+    let queued = "2 of them wait for a rate limit, the last until 20";
+    list.check(0, &[queued, "REASON", "rate_limit"]);
     let id = fixture
         .number("SELECT max(parked_id) FROM inbox_rate_turn")
         .await;

@@ -1,5 +1,7 @@
 //! A program requires all of its migrations, and a migration that waits for a lock stops nobody.
 
+use std::time::Duration;
+
 use futures_util::future::join_all;
 use outbox_runtime::broker::InProcessBroker;
 use outbox_runtime::prelude::*;
@@ -24,6 +26,8 @@ mod locks {
     on_database_servers!(
         #[ci(all)]
         a_migration_waits_for_a_backup_and_stops_nobody,
+        #[ci(all)]
+        new_columns_wait_for_a_backup_and_for_a_long_handler,
     );
 }
 
@@ -123,6 +127,58 @@ async fn a_migration_waits_for_a_backup_and_stops_nobody<DB: TestDatabase>(fixtu
         result.unwrap();
     }
     assert_eq!(missing(&old).await, [0; 0]);
+}
+
+async fn new_columns_wait_for_a_backup_and_for_a_long_handler<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let old = tables_at(&fixture, 24).await;
+    let backup = begin_backup(&fixture).await;
+    // The retry of a parked message begins so.
+    let take = "DELETE FROM old_outbox_parked_message WHERE id = 1";
+    let mut handler = fixture.pool.begin().await.unwrap();
+    let (log, _guard) = Log::record();
+    let running = async {
+        eventually!(
+            log.text()
+                .contains("migration 25 (effects) waits for a lock on")
+        );
+        for part in ["`old_outbox_parked_message`", "a long handler"] {
+            assert!(log.text().contains(part), "{}", log.text());
+        }
+        DB::run_untranslated(&mut handler, take).await;
+        backup.commit().await.unwrap();
+        // Other handlers continue.
+        fixture.run_sql(take).await;
+        assert_eq!(missing(&old).await, [25]);
+        handler.commit().await.unwrap();
+    };
+    tokio::join!(old.migrate(), running).0.unwrap();
+    let reasons = "SELECT count(reason) FROM old_outbox_parked";
+    assert_eq!(fixture.number(reasons).await, 0);
+}
+
+/// At each moment, one of the handlers needs longer than the first attempts wait.
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn new_columns_are_added_beside_handlers_that_always_overlap() {
+    let fixture = outbox_tests::postgres().await;
+    let old = tables_at(&fixture, 24).await;
+    let sleep = async |millis| tokio::time::sleep(Duration::from_millis(millis)).await;
+    let handlers = join_all((0..3).map(async |place| {
+        sleep(place * 100).await;
+        while !missing(&old).await.is_empty() {
+            let handle =
+                "DO $$ BEGIN DELETE FROM old_outbox_parked_message; PERFORM pg_sleep(0.3); END $$";
+            fixture.run_sql(handle).await;
+        }
+    }));
+    let migrate = async {
+        sleep(300).await;
+        old.migrate().await.unwrap();
+    };
+    tokio::join!(handlers, migrate);
+    old.check_migrations().await.unwrap();
 }
 
 /// Only the released SQL of migration 23 has a wait of its own, so this stands for each later migration.

@@ -25,6 +25,8 @@ on_each_database!(
     #[ci(all)]
     one_decision_handles_the_replay_in_order_and_not_the_next_one,
     #[ci(all)]
+    a_replay_that_the_previous_release_has_held_is_resolved,
+    #[ci(all)]
     a_replayed_message_makes_no_external_call,
     #[ci(all)]
     an_old_backlog_is_handled,
@@ -194,6 +196,25 @@ async fn one_decision_drops_the_whole_replay<DB: TestDatabase>(fixture: Fixture<
     let keys = "SELECT count(*) FROM inbox_message";
     assert_eq!(service.fixture.number(keys).await, 2);
     running.stop().await.unwrap();
+}
+
+async fn a_replay_that_the_previous_release_has_held_is_resolved<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let service = Service::new(fixture);
+    service.handle_and_forget(&[COUNT]).await;
+    let running = service.start(&[COUNT], options());
+    service.deliver(0..3).await;
+    let held = "SELECT count(replay_id) FROM outbox_parked_attempt WHERE code = 'replay'";
+    assert_eq!(service.fixture.number(held).await, 2);
+    let forget = "UPDATE outbox_parked_attempt SET code = NULL, replay_id = NULL";
+    service.fixture.run_sql(forget).await;
+
+    assert_eq!(service.incidents().await, [IncidentKind::Replay]);
+    assert_eq!(service.decide(Resolution::Drop).await.unwrap(), 3);
+    service.wait_until_none_is_parked().await;
+    running.stop().await.unwrap();
+    assert_eq!(service.effects_of(COUNT), [0; 0]);
 }
 
 async fn one_decision_handles_the_replay_in_order_and_not_the_next_one<DB: TestDatabase>(

@@ -232,7 +232,9 @@ impl ExternalCalls {
             ended.run_until_cancelled(sleep(CHECK_INTERVAL)).await?;
         }
         for failures in 1.. {
-            if let Some(id) = Box::pin(self.park_claimed(pending, claimed)).await {
+            if let Some(id) =
+                Box::pin(self.park_claimed(pending, claimed, ParkReason::NeedsCall)).await
+            {
                 delivery.take()?.end(Direct::Finished);
                 return Some(id);
             }
@@ -247,6 +249,7 @@ impl ExternalCalls {
         &self,
         pending: &PendingCall<'_>,
         claimed: &ClaimedCall,
+        reason: ParkReason,
     ) -> Option<i64> {
         let (service, parking) = (&self.context.service, &self.attempts.parking);
         let (consumer, message) = (
@@ -254,7 +257,7 @@ impl ExternalCalls {
             &pending.taken.message,
         );
         let key = Some(&*pending.idempotency_key);
-        let to_park = MessageToPark::untried(consumer, key, message, ParkReason::NeedsCall);
+        let to_park = MessageToPark::untried(consumer, key, message, reason);
         let park = async {
             let (store, failed) = (self.context.store(), || Error::database(PARKING));
             fault_point(Point::BeforePark, failed()).await?;

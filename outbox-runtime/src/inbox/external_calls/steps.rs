@@ -36,7 +36,7 @@ use crate::inbox::handlers::Handler;
 use crate::inbox::keys::{KeyedMessage, key_of_parked};
 use crate::inbox::prechecks::Verdict;
 use crate::service::WriteTransaction;
-use crate::store::{DueLane, Error, NewAnswer, TakenMessage};
+use crate::store::{DueLane, Error, NewAnswer, ParkReason, TakenMessage};
 use crate::unit_of_work::retry;
 
 const WAITS: &str =
@@ -232,7 +232,9 @@ impl ExternalCalls {
         .await;
         let mut parked_id = parked_id.or(pending.parked_id());
         if let (Err(_), None) = (&result, parked_id) {
-            parked_id = self.park_claimed(&pending, &claimed).await;
+            parked_id = self
+                .park_claimed(&pending, &claimed, ParkReason::Failed)
+                .await;
         }
         let is_first = claimed.row.attempts == 1 && context.service.database.has_atomic_operations;
         let mut handover = None;

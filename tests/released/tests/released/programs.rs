@@ -104,7 +104,8 @@ async fn the_second_program_drains_its_database<DB: TestDatabase>() {
             "21 from 1",
             "22 from 1",
             "23 from 1",
-            "24 from 1"
+            "24 from 1",
+            "25 from 1"
         ]
     );
 }

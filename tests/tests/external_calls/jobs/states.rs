@@ -1,5 +1,6 @@
 //! The state of a job, from its enqueueing until retention has removed it.
 
+use outbox_runtime::dead_letters::ParkReason;
 use outbox_runtime::retention::{Cleaner, Retention};
 use outbox_tests::{RoundTrips, postgres};
 
@@ -54,6 +55,8 @@ async fn a_job_shows_each_state_with_its_attempts_and_its_error<DB: TestDatabase
     let error = |index: usize| statuses[index].last_error.clone().unwrap_or_default();
     assert!(error(3).contains("storage is down") && !error(3).contains("hunter"));
     assert!(error(5).contains("no such file") && error(4).is_empty());
+    let reasons = [1, 4].map(|index| statuses[index].park_reason);
+    assert_eq!(reasons, [None, Some(ParkReason::NeedsCall)]);
 
     drop(gate);
     let ended = "scheduled 0, done 0, done 0, failed 3, done 0, failed 1";

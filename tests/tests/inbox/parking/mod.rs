@@ -1,6 +1,8 @@
 //! What can't be handled waits in the database, in order, and is tried again from there.
 
 #[cfg(feature = "all-tests")]
+mod reasons;
+#[cfg(feature = "all-tests")]
 mod stored;
 
 use std::time::Duration;

@@ -95,6 +95,8 @@ pub use domain::{
 };
 pub use error::{options_error::OptionsError, problem::Problem};
 pub use handler::{Answer, Call, CallError, Classify, FailureKind, HandlerError, Lookup, State};
+#[cfg(feature = "reqwest")]
+pub use inbox::external_calls::{CallClient, CallResponse};
 #[cfg(feature = "sequences")]
 pub use operator::sequences;
 pub use operator::{

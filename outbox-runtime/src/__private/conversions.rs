@@ -37,6 +37,13 @@ explain!(
     HandlerErrorFrom,
     "write `.map_err(HandlerError::transient)?`, or `HandlerError::permanent` if a retry can't succeed"
 );
+#[cfg(feature = "reqwest")]
+explain!(
+    CallError,
+    CallErrorFrom,
+    "replace reqwest's `request.send().await?` by `client.send(request).await?` of an `outbox_runtime::CallClient`, which knows whether the request was sent; for other errors, write `.map_err(CallError::unknown)?`, or `CallError::not_sent` if the request certainly had no effect"
+);
+#[cfg(not(feature = "reqwest"))]
 explain!(
     CallError,
     CallErrorFrom,

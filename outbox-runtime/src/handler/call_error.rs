@@ -46,22 +46,34 @@ pub enum CallError {
     },
 }
 
+/// The URL in an error of reqwest can contain a secret.
+#[cfg(feature = "reqwest")]
+fn without_url(source: BoxError) -> BoxError {
+    match source.downcast::<reqwest::Error>() {
+        Ok(error) => Box::new(error.without_url()),
+        Err(other) => other,
+    }
+}
+
+#[cfg(not(feature = "reqwest"))]
+use std::convert::identity as without_url;
+
 impl CallError {
     /// The request has certainly had no effect, for example because the connection was refused.
     pub fn not_sent(source: impl Into<BoxError>) -> Self {
-        Self::NotSent(source.into())
+        Self::NotSent(without_url(source.into()))
     }
 
     /// The request may have had its effect. Examples: a lost connection, status 500, an error about the key.
     pub fn unknown(source: impl Into<BoxError>) -> Self {
-        Self::Unknown(source.into())
+        Self::Unknown(without_url(source.into()))
     }
 
     /// The request has had no effect, and a retry can't succeed. Example: status 422 for an invalid address.
     ///
     /// The message becomes a dead letter, and the circuit breaker stays closed. A requeue sends the request again.
     pub fn permanent(source: impl Into<BoxError>) -> Self {
-        Self::Permanent(source.into())
+        Self::Permanent(without_url(source.into()))
     }
 
     /// Delays the retry of this message by at least `delay`, as the header `Retry-After` asks. Maximum: 24 hours.

@@ -67,7 +67,7 @@ mod engine;
     allow(unreachable_pub, reason = "only our tests name its error")
 )]
 mod error;
-mod external_calls;
+pub(crate) mod external_calls;
 mod failure;
 #[cfg(test)]
 mod fixtures;

@@ -15,6 +15,8 @@ mod deployments;
 mod direct;
 #[cfg(feature = "all-tests")]
 mod holds;
+#[cfg(feature = "all-tests")]
+mod http;
 mod jobs;
 mod kills;
 #[cfg(feature = "all-tests")]

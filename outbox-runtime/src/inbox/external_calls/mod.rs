@@ -16,12 +16,12 @@
 //! | `rate/` | rate limits |
 //! | `health.rs` | reports calls without an answer |
 
+#[cfg(feature = "reqwest")]
+mod call_client;
 mod claims;
 mod direct;
 mod handover;
 mod health;
-#[cfg(feature = "reqwest")]
-mod http_errors;
 mod locked;
 mod new_calls;
 mod rate;
@@ -30,6 +30,8 @@ mod sender;
 mod steps;
 mod way;
 
+#[cfg(feature = "reqwest")]
+pub use self::call_client::{CallClient, CallResponse};
 pub(super) use self::claims::Claims;
 pub(super) use self::direct::{Delivered, Direct};
 pub(super) use self::health::UnsettledCalls;

@@ -163,6 +163,8 @@ impl PendingCall<'_> {
             fault::step();
             function(message, &call, &context.states).await
         });
+        #[cfg(feature = "reqwest")]
+        let request = super::call_client::counting_effects(request);
         #[cfg(feature = "testing")]
         let request = context.service.fault_plan.apply(
             self.handler.code(Some(self.call.name)),

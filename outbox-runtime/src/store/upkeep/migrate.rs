@@ -57,15 +57,17 @@ fn is_lock_timeout(error: &sqlx::Error) -> bool {
 }
 
 /// The tables to which a migration adds columns.
-fn altered_tables<DB: MigrationStore>(version: i64) -> impl Iterator<Item = &'static str> {
-    let migration = DB::MIGRATIONS.iter().find(|one| one.0 == version);
-    let statements = migration
-        .map_or("", |one| one.2)
-        .split("ALTER TABLE ")
-        .skip(1);
-    let names = statements.filter_map(|rest| rest.split_whitespace().next());
-    let names = Vec::from_iter(names.map(|name| name.trim_matches(['{', '}'])));
-    OBJECTS.into_iter().filter(move |name| names.contains(name))
+const fn altered_tables(version: i64) -> &'static [&'static str] {
+    match version {
+        BACKLOGS => &["outbox_subscription"],
+        25 => &[
+            "outbox_parked_message",
+            "outbox_parked_attempt",
+            "inbox_message",
+            "inbox_call",
+        ],
+        _ => &[],
+    }
 }
 
 impl<DB: MigrationStore> TypedStore<DB> {
@@ -165,8 +167,9 @@ impl<DB: MigrationStore> TypedStore<DB> {
             return "the migration of the outbox tables waits for the transaction of another process, such as its migration"
                 .to_owned();
         };
-        let tables =
-            altered_tables::<DB>(*version).map(|name| format!("`{}{name}`", self.names.prefix()));
+        let tables = altered_tables(*version)
+            .iter()
+            .map(|name| format!("`{}{name}`", self.names.prefix()));
         let table = match &Vec::from_iter(tables)[..] {
             [] => "an outbox table".to_owned(),
             tables => tables.join(" or "),

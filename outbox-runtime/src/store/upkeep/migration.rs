@@ -145,7 +145,7 @@ pub(crate) fn missing_migrations<DB: MigrationStore>(
 pub(super) fn render_migration<DB: Dialect>(names: &Names, sql: &str) -> String {
     // A statement in a string, which rendering does not change, has the name of its table in braces.
     let mut sql = names.render_quoted(DB::QUOTE, sql);
-    if sql.contains("ALTER TABLE {") {
+    if sql.contains("{outbox_") || sql.contains("{inbox_") {
         for name in OBJECTS {
             let table = names.qualified_quoted(DB::QUOTE, name);
             sql = sql.replace(&format!("{{{name}}}"), &table);

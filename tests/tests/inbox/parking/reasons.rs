@@ -106,7 +106,11 @@ async fn failures_of_the_previous_release_get_their_codes<DB: TestDatabase>(fixt
             "the row is not a valid message: no type",
             "invalid_row",
         ),
-        ("c", "a message with another id was handled", "reused_key"),
+        (
+            "c",
+            "a message with another id was handled",
+            "reused_sequence",
+        ),
         ("c", "number 3 is early, because its stream waits", "early"),
         (
             "c",

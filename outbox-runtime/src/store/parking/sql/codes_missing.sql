@@ -6,7 +6,7 @@ SELECT id, code, CASE WHEN code = 'replay' THEN substr(cause, 8, 32) END
 FROM (
     SELECT id, cause, CASE
         WHEN cause LIKE 'replay %: the consumer group%s position at the broker was lost or rewound, %' THEN 'replay'
-        WHEN cause LIKE 'a message with another id %' THEN 'reused_key'
+        WHEN cause LIKE 'a message with another id %' THEN 'reused_sequence'
         WHEN cause LIKE 'number % is early, %' THEN 'early'
         WHEN cause LIKE '%can%t decode the stored answer%' THEN 'undecodable_answer'
         WHEN cause LIKE '%the row is not a valid message%'

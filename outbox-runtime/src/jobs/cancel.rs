@@ -1,10 +1,10 @@
-//! Cancels a job by writing the rows that a worker would write for it. So workers need no check of their own.
+//! Cancels a job by writing the rows that a worker would write for it.
 //!
 //! | row | why |
 //! |---|---|
 //! | its key in the inbox | The message is a duplicate whenever it arrives. A running handler holds this key, so only one of the two commits. |
 //! | its call, as settled | A claim only reads the key, and could miss an uncommitted one. But it must lock the call. A running request stops at its next renewal. |
-//! | its cancellation | It tells the key from that of a handled message, and keeps retention from removing it. |
+//! | its cancellation | It tells the key from that of a handled message, and keeps retention from removing it. It stops a later release with another key. A worker locks it before it stores a failure, so no dead letter is left. |
 //!
 //! That is only right if the key belongs to this message alone, and if each worker builds the same one. `docs/decisions/jobs.md`
 //! has the alternatives.
@@ -53,6 +53,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///
     /// - The handler's key is not `"{message_id}"`, it has a `sequence`, or another consumer needs its call.
     /// - This program does not link the handler, or a running instance has another key or call.
+    /// - This outbox has registered consumers, and that of the job is not among them, or was moved to another service.
     /// - The job's state is [`Unknown`](JobState::Unknown).
     ///
     /// Also the errors of [`savepoint`](Self::savepoint).
@@ -115,6 +116,9 @@ async fn check_stored(
     call: Option<&CallRegistration>,
 ) -> Result<StoredJob, Error> {
     let stored = match read_jobs(store, connection, &[job]).await?.pop() {
+        Some(stored) if stored.row.is_absent && stored.row.has_begun.is_none() => {
+            return Err(refused(job, ABSENT));
+        }
         Some(stored) if stored.has_ended() => return Ok(stored),
         Some(stored) if stored.state != JobState::Unknown => stored,
         _ => return Err(refused(job, UNKNOWN)),
@@ -127,6 +131,8 @@ async fn check_stored(
     }
 }
 
+const ABSENT: &str = "this service does not have that consumer, so another one might still run the job; if the consumer is \
+                      new here, start it or call `announce_handlers` first";
 const UNKNOWN: &str = "its state is unknown, because retention has removed it, or its event was replaced or never committed";
 const DIFFERS: &str = "might still run it; if it has another key or call, try again after the deployment; if it has \
                        started before the tables were migrated, restart it";
@@ -144,7 +150,7 @@ async fn write(
     if let Some(has_begun) = earlier.await? {
         return Ok(Some(has_begun));
     }
-    let (mut call_id, mut wakes, mut has_begun) = (stored.row.call_id, stored.row.parked_id, false);
+    let (mut call_id, mut wakes, mut has_begun) = (stored.row.call_id, true, false);
     if let (None, Some(call)) = (call_id, call) {
         call_id = Some(store.add_cancelled_call(connection, key, call.name).await?);
     }
@@ -162,14 +168,16 @@ async fn write(
             _ => return Ok(None),
         };
         // The next event of its aggregate waits until the worker has stopped the request, or its claim has ended.
-        wakes = wakes.filter(|_| row.state != CallState::Running);
+        wakes = row.state != CallState::Running;
         (row.state, row.lease) = (CallState::Settled, Duration::ZERO);
         store.update_call(connection, &row, Some("null")).await?;
     }
     let finished = store.finish_cancellation(connection, key, has_begun, wakes);
+    let may_run =
+        call_id.is_none() && !matches!(stored.state, JobState::Scheduled | JobState::Failed);
     match finished.await {
         // A running handler holds the key, and the lane if it is a retry.
-        Err(error) if call_id.is_none() && classify(&error).cause == Cause::LockTimeout => Ok(None),
+        Err(error) if may_run && classify(&error).cause == Cause::LockTimeout => Ok(None),
         finished => Ok(finished?.then_some(has_begun)),
     }
 }

@@ -34,7 +34,7 @@ pub enum JobState {
     /// It was cancelled, or an operator has discarded it before any failure.
     Cancelled,
     /// Retention has removed what was known, which takes 30 days by default. A job also has this state if its scheduled
-    /// event was replaced or removed, or its transaction is not committed.
+    /// event was replaced or removed, if its transaction is not committed, or if its consumer is not one of this service.
     Unknown,
 }
 
@@ -124,8 +124,8 @@ pub(super) async fn read_jobs(
             (Some(state), _) => JobState::deserialize(StrDeserializer::<NameError>::new(state))
                 .unwrap_or(JobState::Unknown),
             (None, Some(Some(due_in))) if !due_in.is_zero() => JobState::Scheduled,
-            (None, Some(_)) => JobState::Waiting,
-            (None, None) => JobState::Unknown,
+            (None, Some(_)) if !row.is_absent => JobState::Waiting,
+            (None, _) => JobState::Unknown,
         };
         StoredJob {
             consumer: name.to_owned(),

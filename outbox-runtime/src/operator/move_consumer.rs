@@ -1,6 +1,6 @@
 //! Copies what a consumer has stored to the outbox of another service. `store/inbox/moves.rs` lists the rows.
 //!
-//! The old service is only read, so a move needs no transaction across two servers, and can always be repeated.
+//! The old service keeps all of its rows, so a move needs no transaction across two servers, and can always be repeated.
 
 use std::collections::BTreeSet;
 
@@ -87,10 +87,11 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// Call it after the last instance with the consumer has stopped, and before the new service starts it. `to` can be
     /// on another server. The numbers of `sequence`, ended sagas, the answers of external calls and former names are
-    /// copied too, and discarded messages count as handled. The keys begin a new lifetime, so that they outlast the
+    /// copied too, and so are discards and cancellations. The keys begin a new lifetime, so that they outlast the
     /// events that the new service reads.
     ///
-    /// This outbox is not changed. The note is stored in `to` when the copy is complete.
+    /// This outbox only records the move, and refuses to cancel the consumer's jobs until it has the consumer again. The
+    /// note is stored in `to` when the copy is complete.
     ///
     /// # Errors
     /// [`MoveError`] if the move would repeat an effect or skip an event, or if a database fails.
@@ -123,6 +124,7 @@ impl Service {
         let Mode::Apply(note) = mode else {
             return Ok(report);
         };
+        store_write!(self, MOVING, begin_move(&old))?;
         for part in MovedPart::ALL {
             let mut next = Some(String::new());
             while let Some(first) = next {
@@ -149,8 +151,8 @@ impl Service {
     }
 
     async fn plan_move(&self, consumer: &str, to: &Self) -> Result<Plan, MoveError> {
-        self.store.check_other_service().await?;
-        to.store.check_other_service().await?;
+        self.store.check_migrations().await?;
+        to.store.check_migrations().await?;
         let ours = store_read!(self, MOVING, consumer_list())?;
         let theirs = store_read!(to, MOVING, consumer_list())?;
         let old = ours.names.stored(consumer);

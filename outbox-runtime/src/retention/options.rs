@@ -192,7 +192,8 @@ impl Retention {
     /// Deletes discarded messages, by the time at which they were discarded, and the operators' notes about messages
     /// that no longer exist. Default: keep all.
     ///
-    /// Dead messages that were not discarded are always kept.
+    /// A discarded message is skipped when it is redelivered, but only while it is stored. So it stays at least for the age
+    /// of [`inbox`](Self::inbox), if that is set. Dead messages that were not discarded are always kept.
     pub fn dead_letters(mut self, keep: Keep) -> Self {
         self.dead_letters = Some(keep);
         self
@@ -255,6 +256,12 @@ impl Retention {
         Some(long).filter(|&long| Some(long) != self.inbox)
     }
 
+    /// The lifetime of discarded messages. Like inbox keys, they make a redelivery have no effect.
+    fn discarded(&self) -> Option<Keep> {
+        let keys = self.inbox.map_or(Duration::ZERO, |keep| keep.age);
+        Some(self.dead_letters?.or(Keep::for_age(keys)))
+    }
+
     pub(crate) fn tables(&self) -> impl Iterator<Item = (RetentionTable, Keep)> {
         [
             self.outbox.map(|keep| (RetentionTable::Outbox, keep)),
@@ -263,7 +270,7 @@ impl Retention {
             self.inbox.map(|keep| (RetentionTable::Calls, keep)),
             self.inbox.map(|keep| (RetentionTable::Sagas, keep)),
             self.requests.map(|keep| (RetentionTable::Requests, keep)),
-            self.dead_letters
+            self.discarded()
                 .map(|keep| (RetentionTable::Discarded, keep)),
             self.dead_letters.map(|keep| (RetentionTable::Notes, keep)),
         ]
@@ -279,7 +286,7 @@ impl fmt::Display for Retention {
             ("published events", self.outbox),
             ("journal entries", self.journal),
             ("inbox keys", self.inbox),
-            ("discarded dead letters", self.dead_letters),
+            ("discarded dead letters", self.discarded()),
             ("keys of requests", self.requests),
         ];
         let texts = tables.map(|(rows, keep)| match keep {

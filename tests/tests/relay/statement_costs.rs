@@ -15,6 +15,7 @@ use crate::statement_files::postgres_statements;
 /// arguments of their file.
 const INCOMPLETE: [&str; 16] = [
     "backlogs_prepare",
+    "cancel_begin",
     "cancel_call",
     "cancel_finish",
     "combined_rows",

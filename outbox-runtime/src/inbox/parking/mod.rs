@@ -22,7 +22,7 @@ use crate::fault::Point;
 use crate::service::{WriteTransaction, fault_point, store_write};
 use crate::store::{
     CallRow, DueLane, Error, FailedRetry, MessageToPark, ParkReason, ParkResult, ParkedFailure,
-    Signal, TakenMessage, own_lane,
+    Signal, TakeResult, TakenMessage, own_lane,
 };
 
 const PARKING: &str = "parking a message";
@@ -64,6 +64,11 @@ impl Parking {
         fault_point(Point::BeforePark, Error::database(PARKING)).await?;
         let park = async {
             let mut transaction = self.context.connections.begin_checked().await?;
+            // The handler has released its key, so a cancellation may have taken it. Parking skips a cancelled job.
+            if to_park.failure.is_some() {
+                self.lock_cancellation(&mut transaction, to_park.consumer, to_park.message)
+                    .await?;
+            }
             let parked = self.park_in(&mut transaction, to_park).await?;
             // Behind other messages, it is tried again.
             let is_dead = parked == ParkResult::First
@@ -276,6 +281,12 @@ impl Parking {
     ) -> Result<StoredFailure, Error> {
         let failed = self.failed_retry(lane, taken, failure).await;
         let mut transaction = self.context.connections.begin_checked().await?;
+        if self
+            .lock_cancellation(&mut transaction, &lane.consumer, &taken.message)
+            .await?
+        {
+            return self.remove_cancelled(transaction, lane, taken.id).await;
+        }
         let stored = self.record_failure(&mut transaction, &failed).await?;
         #[cfg(feature = "sequences")]
         if let (Some(early), StoredFailure::Stored) = (&failure.early, stored)
@@ -291,6 +302,38 @@ impl Parking {
         }
         self.finish_failure(transaction, stored, (lane, taken), (failure, &failed), None)
             .await
+    }
+
+    /// Returns whether a message is a cancelled job. That does not change until the transaction ends.
+    async fn lock_cancellation(
+        &self,
+        transaction: &mut WriteTransaction,
+        consumer: &str,
+        message: &Message,
+    ) -> Result<bool, Error> {
+        let handler = self.context.handlers.find(consumer, &message.metadata);
+        if handler.is_some_and(|one| !one.registration.can_cancel()) {
+            return Ok(false);
+        }
+        let (store, id) = (self.context.store(), message.metadata.message_id.as_uuid());
+        let locked = store.lock_cancellation(transaction.connection(), consumer, id);
+        locked.await.map_err(Error::database(PARKING))
+    }
+
+    /// Removes a cancelled job from its lane, unless another instance is faster.
+    async fn remove_cancelled(
+        &self,
+        mut transaction: WriteTransaction,
+        lane: &DueLane,
+        id: i64,
+    ) -> Result<StoredFailure, Error> {
+        let store = self.context.store();
+        let first = store.take_message(transaction.connection(), &lane.consumer, &lane.lane);
+        match first.await.map_err(Error::database(PARKING))? {
+            TakeResult::Message(first) if first.id == id => transaction.commit().await?,
+            _ => transaction.rollback().await?,
+        }
+        Ok(StoredFailure::MessageGone)
     }
 
     /// Like [`store_failure`](Self::store_failure), as the end of the transaction that has locked the message's call.

@@ -36,9 +36,10 @@ statements! {
     consumers_rename delay_absent delay_current delay_expire delay_history delay_parked delay_store history_begin
     history_end inbox_done inbox_key_owner inbox_key_use inbox_outcomes inbox_overtaken inbox_release inbox_traces
     incident_see_all move_calls_read move_calls_write move_discarded_read move_keys_read move_keys_write move_missing
+    move_begin move_cancelled_read move_cancelled_write move_discarded_write
     move_removed_read move_removed_write move_sagas_read move_sagas_write move_state move_streams_read move_streams_write
     pause_add pause_end pause_instances replay_held replay_release replay_state running_add running_clear running_read
-    cancel_begin cancel_call cancel_finish cancel_limit cancel_read cancel_remove cancel_unlimit
+    cancel_begin cancel_call cancel_finish cancel_limit cancel_lock cancel_read cancel_remove cancel_unlimit
     handlers_differ handlers_store job_events job_lock_running job_states
     #[cfg(feature = "sequences")] sequence_advance
     #[cfg(feature = "sequences")] sequence_early

@@ -18,8 +18,8 @@ pub(crate) struct JobRow {
     pub(crate) has_begun: Option<bool>,
     pub(crate) is_finished: bool,
     pub(crate) call_id: Option<i64>,
-    /// Its id as a parked message, if it is the first of its lane.
-    pub(crate) parked_id: Option<i64>,
+    /// Whether the service has registered consumers, and that of the job is not among them.
+    pub(crate) is_absent: bool,
     pub(crate) park_reason: Option<ParkReason>,
 }
 
@@ -122,6 +122,18 @@ impl Store {
         query.bind(job.id).bind(keep_for).one(connection).await
     }
 
+    /// Waits for an open cancellation of a job, and returns whether the job is cancelled. Otherwise, a cancellation waits
+    /// for this transaction.
+    pub(crate) async fn lock_cancellation(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+        id: Uuid,
+    ) -> SqlResult<bool> {
+        let query = self.sql.cancel_lock.bind(consumer).bind(id);
+        query.one(connection).await
+    }
+
     /// Returns the id of a job's call, which it adds if necessary.
     pub(crate) async fn add_cancelled_call(
         &self,
@@ -135,13 +147,13 @@ impl Store {
         query.one(connection).await
     }
 
-    /// Inserts the job's key, and makes the parked message `wakes` due. Returns `false` if the key exists.
+    /// Inserts the job's key, and with `wakes` makes its parked message due. Returns `false` if the key exists.
     pub(crate) async fn finish_cancellation(
         &self,
         connection: &mut dyn Session,
         job: JobKey<'_>,
         has_begun: bool,
-        wakes: Option<i64>,
+        wakes: bool,
     ) -> SqlResult<bool> {
         let (key, query) = (job.id.to_string(), self.sql.cancel_finish.query());
         let query = query.bind(job.consumer).bind(job.id).bind(&key);
@@ -184,7 +196,7 @@ impl FromRow for JobRow {
             has_begun: row.read()?,
             is_finished: row.read()?,
             call_id: row.read()?,
-            parked_id: row.read()?,
+            is_absent: row.read()?,
             park_reason: row.read_lossy()?.as_deref().and_then(ParkReason::parse),
         })
     }

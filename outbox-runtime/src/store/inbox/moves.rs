@@ -7,7 +7,7 @@ use time::OffsetDateTime;
 
 use crate::store::driver::query::Statement;
 use crate::store::driver::statement::Statements;
-use crate::store::{Session, SqlResult, Store};
+use crate::store::{SEEN_INTERVAL, Session, SqlResult, Store};
 
 /// The row of `move_state.sql`, which describes its columns.
 type State = ((i64, i64), (i64, i64, i64), Time, Time);
@@ -19,9 +19,10 @@ pub(crate) struct MovedPart(fn(&Statements) -> [&Statement; 2]);
 
 impl MovedPart {
     /// The time of the removed keys comes last, so that it covers those that retention removes during the move.
-    pub(crate) const ALL: [Self; 6] = [
+    pub(crate) const ALL: [Self; 7] = [
         Self(|sql| [&sql.move_keys_read, &sql.move_keys_write]),
-        Self(|sql| [&sql.move_discarded_read, &sql.move_keys_write]),
+        Self(|sql| [&sql.move_discarded_read, &sql.move_discarded_write]),
+        Self(|sql| [&sql.move_cancelled_read, &sql.move_cancelled_write]),
         Self(|sql| [&sql.move_streams_read, &sql.move_streams_write]),
         Self(|sql| [&sql.move_sagas_read, &sql.move_sagas_write]),
         Self(|sql| [&sql.move_calls_read, &sql.move_calls_write]),
@@ -39,6 +40,16 @@ impl Store {
     ) -> SqlResult<State> {
         let query = self.sql.move_state.bind(consumer);
         query.bind(began).bind(begins).one(connection).await
+    }
+
+    /// Records that a consumer leaves this service, until a program registers it again.
+    pub(crate) async fn begin_move(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+    ) -> SqlResult<()> {
+        let query = self.sql.move_begin.bind(consumer);
+        query.bind(SEEN_INTERVAL).run(connection).await
     }
 
     /// Reads the page that begins at the place `text`, which is empty for the first one. Returns the place and the JSON

@@ -13,7 +13,7 @@ use crate::store::{Dialect, Error, Names, SqlResult, TransactionStore, TypedStor
 /// The migration that converts tables of format 1, which has used the numbers 1 to 7. It changes no other tables.
 const UPGRADE: i64 = 8;
 
-/// The outbox of another service needs the migrations up to this one, so that a program can read it or move a consumer.
+/// The outbox of another service needs the migrations up to this one, so that a program can read it.
 /// If this number rises, services can no longer be deployed in any order.
 const OTHER_SERVICE: i64 = 23;
 

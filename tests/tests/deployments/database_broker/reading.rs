@@ -5,6 +5,7 @@ use std::time::Duration;
 use outbox_runtime::__private::shard_of;
 use outbox_runtime::MessageId;
 use outbox_runtime::broker::{DatabaseBroker, Deliveries, Subscriber, Subscription};
+use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::incidents::{IncidentKind, Resolution};
 use outbox_runtime::operations::Mode;
 use outbox_test_support::{PATIENCE, eventually};
@@ -13,10 +14,10 @@ use tokio::time::timeout;
 
 use super::{drained, readers};
 use crate::program::{BILLING, SHOP};
-use crate::site::{Site, SiteDb, note, start};
+use crate::site::{Site, SiteDb, note, start, stop};
 
 on_each_database!(
-    an_invalid_row_is_a_dead_letter_that_names_it,
+    an_invalid_row_is_a_dead_letter_that_names_it_until_its_discard,
     ids_that_are_used_again_below_a_stopped_reader_skip_nothing,
 );
 
@@ -85,7 +86,9 @@ async fn a_full_partition_and_an_open_transaction_stop_no_other_event_on_postgre
     );
 }
 
-async fn an_invalid_row_is_a_dead_letter_that_names_it<DB: SiteDb>(fixture: Fixture<DB>) {
+async fn an_invalid_row_is_a_dead_letter_that_names_it_until_its_discard<DB: SiteDb>(
+    fixture: Fixture<DB>,
+) {
     let mut site = Site::new(fixture).await;
     let time = match DB::NAME {
         "SQLite" => "9000000000000000",
@@ -98,7 +101,7 @@ async fn an_invalid_row_is_a_dead_letter_that_names_it<DB: SiteDb>(fixture: Fixt
     );
     site.fixture.run_sql(&rows).await;
     let process = site.on_database(0);
-    let _workers = process.workers().await;
+    let workers = process.workers().await;
     site.commit(&process, 0, 0..3).await;
     eventually!(site.behind().await.is_empty());
     drained(&site.operator[SHOP]).await;
@@ -110,6 +113,21 @@ async fn an_invalid_row_is_a_dead_letter_that_names_it<DB: SiteDb>(fixture: Fixt
         matches!(&causes[..], [cause] if cause.contains("row 1 of the outbox of `shop`")),
         "{causes:?}"
     );
+
+    let discard = site.operator[SHOP]
+        .dead_letters()
+        .discard(ParkedFilter::new(), note());
+    assert_eq!(discard.finish().await.unwrap().done, 1);
+    stop(workers).await;
+    site.fixture
+        .run_sql("UPDATE outbox_subscription SET position = 0")
+        .await;
+    let _workers = site.on_database(0).workers().await;
+    drained(&site.operator[SHOP]).await;
+    let states = site
+        .fixture
+        .texts("SELECT state FROM outbox_parked WHERE consumer = ''");
+    assert_eq!(states.await, ["discarded"]);
 }
 
 /// Takes the outbox and its sequence back to an id.

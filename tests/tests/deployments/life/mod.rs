@@ -9,6 +9,7 @@
 
 mod jobs;
 mod old_worker;
+mod payouts;
 mod steps;
 
 use std::path::Path;
@@ -52,7 +53,7 @@ fn seed_of(life: u64) -> u64 {
 }
 
 /// Each third life has no fault. On the database broker, a backlog and a long job each last through a deployment. The program `old` or a
-/// worker of this release continues the job, and stays until the end.
+/// worker of this release continues the job, and stays until the end. The last release gives up on some payouts.
 async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64, old: Option<&Path>) {
     let seed = seed_of(number);
     println!("life {number}");
@@ -83,6 +84,9 @@ async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64, o
         }
         if has_jobs && release == 0 {
             life.work_off_backlog().await;
+        }
+        if has_jobs && release == 2 {
+            Box::pin(payouts::play(&mut life, seed)).await;
         }
         life.run_without_broker().await;
         for _ in 0..4 {

@@ -7,9 +7,11 @@ use std::sync::atomic::Ordering;
 
 use outbox_runtime::Tenants;
 use outbox_runtime::broker::DatabaseBroker;
-use outbox_runtime::dead_letters::ParkedFilter;
+use outbox_runtime::dead_letters::{ParkedFilter, ParkedState};
+use outbox_runtime::jobs::{CancelOutcome, JobState};
 use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
+use outbox_runtime::retention::{Cleaner, Retention};
 use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
 
 use self::program::{Bought, Delivered, KEYS, PARKED, Services};
@@ -29,6 +31,8 @@ on_each_database!(
     an_answered_call_is_not_made_again,
     #[ci(all)]
     a_discarded_message_stays_discarded,
+    #[ci(all)]
+    a_cancelled_job_stays_cancelled,
     #[ci(all)]
     keys_begin_a_new_lifetime,
     a_renamed_consumer_keeps_its_names,
@@ -154,9 +158,58 @@ async fn a_discarded_message_stays_discarded<DB: TestDatabase>(shop: Fixture<DB>
     let dead_letters = both.shop.outbox.dead_letters();
     let discard = dead_letters.discard(ParkedFilter::new(), note());
     assert_eq!(discard.finish().await.unwrap().done, 2);
-    both.step("move.letter").await.unwrap();
+    // This one waits in the shop, and has no key.
     both.buy(2..3).await;
-    assert_eq!(both.run_moved("move.letter").await, [2]);
+    let shop = start(both.old("move.visits")).await;
+    both.shop.wait_for(PARKED, 1).await;
+    shop.shutdown().await.unwrap();
+    let discard = dead_letters.discard(ParkedFilter::new().states([ParkedState::Waiting]), note());
+    assert_eq!(discard.finish().await.unwrap().done, 1);
+    both.step("move.letter").await.unwrap();
+    both.step("move.letter").await.unwrap();
+    let discarded = "SELECT count(*) FROM outbox_parked WHERE state = 'discarded'";
+    assert_eq!(both.mailer.number(discarded).await, 3);
+    // An event that is raised again under its key runs.
+    both.raise(1..2, 2, |order| Bought { order }).await;
+    assert_eq!(both.run_moved("move.letter").await, [1]);
+}
+
+async fn a_cancelled_job_stays_cancelled<DB: TestDatabase>(shop: Fixture<DB>) {
+    let both = Services::new(shop).await;
+    let (shop, mailer) = (&both.shop.outbox, &both.mailer.outbox);
+    both.run_old("move.parcel").await;
+    let mut uow = shop.begin(MessageContext::new()).await.unwrap();
+    let [first, second] = [1, 2].map(|order| {
+        uow.raise(Bought { order }).unwrap();
+        uow.job_for("move.parcel").unwrap()
+    });
+    uow.commit().await.unwrap();
+    let cancel = async |job| {
+        let mut uow = shop.begin(MessageContext::new()).await?;
+        let outcome = uow.cancel_job(job).await?;
+        uow.commit().await.map(|()| outcome)
+    };
+    assert_eq!(cancel(&first).await.unwrap(), CancelOutcome::Cancelled);
+    both.step("move.parcel").await.unwrap();
+    both.step("move.parcel").await.unwrap();
+    assert!(matches!(
+        cancel(&second).await,
+        Err(Error::CancelRefused(_))
+    ));
+
+    age(&both.mailer, "inbox_message", "processed_at", 31 * DAY).await;
+    let cleaner = Cleaner::new(mailer.clone(), Retention::for_age(30 * DAY)).unwrap();
+    assert_eq!(cleaner.clean_once().await.unwrap().inbox, 0);
+    assert_eq!(both.run_moved("move.parcel").await, [2]);
+    let states = async |outbox: &Outbox<DB>| {
+        let all = outbox.job_statuses([&first, &second]).await.unwrap();
+        [all[0].state, all[1].state]
+    };
+    assert_eq!(states(shop).await, [JobState::Cancelled, JobState::Unknown]);
+    assert_eq!(states(mailer).await, [JobState::Cancelled, JobState::Done]);
+    // The shop can take the consumer back.
+    both.run_old("move.parcel").await;
+    assert_eq!(cancel(&second).await.unwrap(), CancelOutcome::TooLate);
 }
 
 async fn keys_begin_a_new_lifetime<DB: TestDatabase>(shop: Fixture<DB>) {
@@ -171,9 +224,8 @@ async fn keys_begin_a_new_lifetime<DB: TestDatabase>(shop: Fixture<DB>) {
     let until = "SELECT CAST(removed_until AS text) FROM inbox_retention";
     assert_eq!(both.mailer.texts(until).await, both.shop.texts(until).await);
 
-    let week = outbox_runtime::retention::Retention::for_age(7 * DAY);
-    let cleaner =
-        outbox_runtime::retention::Cleaner::new(both.mailer.outbox.clone(), week).unwrap();
+    let week = Retention::for_age(7 * DAY);
+    let cleaner = Cleaner::new(both.mailer.outbox.clone(), week).unwrap();
     assert_eq!(cleaner.clean_once().await.unwrap().inbox, 0);
     age(&both.mailer, "inbox_message", "processed_at", 8 * DAY).await;
     assert_eq!(cleaner.clean_once().await.unwrap().inbox, 3);

@@ -93,6 +93,7 @@ macro_rules! handlers {
 
 handlers! {
     letter(Bought, consumer = "move.letter", key = "{event.order}");
+    parcel(Bought, consumer = "move.parcel", key = "{message_id}");
     post(Bought, consumer = "move.post", renamed_from = "move.mail", key = "{event.order}");
     list(Bought, consumer = "move.list", key = "{message_id}", sequence(of = "{aggregate_id}", late = skip));
 }

@@ -121,6 +121,8 @@ async fn it_is_refused_beside_an_instance_that_might_run_the_job<DB: TestDatabas
         assert!(error.to_string().contains("try again after the deployment"));
     }
     // That instance does not have this consumer.
+    let announced = outbox.announce_handlers(|name| name == "job.plain");
+    announced.await.unwrap();
     let other = enqueue(outbox, "job.plain", ("a", 2), Step::Succeed).await;
     assert_eq!(cancel(outbox, &other).await, Cancelled);
     worker.crash().await;
@@ -301,7 +303,74 @@ mod in_own_transactions {
         a_running_handler_is_too_late_and_the_transaction_continues,
         a_worker_waits_for_an_open_cancellation,
         an_open_cancellation_delays_no_other_claim,
+        a_failure_beside_a_cancellation_blocks_no_aggregate,
     );
+
+    /// The handler fails while the cancellation waits for its key: in its first attempt, and in a retry.
+    async fn a_failure_beside_a_cancellation_blocks_no_aggregate<DB: TestDatabase>(
+        fixture: Fixture<DB>,
+    ) {
+        let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+        let _worker = worker(&fixture, &["job.plain"], &jobs);
+        let waiting = match DB::NAME {
+            "MySQL" => {
+                "SELECT count(*) FROM information_schema.processlist WHERE db = database() AND id <> connection_id() AND info LIKE '%INSERT INTO %inbox_cancellation%'"
+            }
+            _ => {
+                "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'transactionid'"
+            }
+        };
+        for (number, is_retry) in [(1, false), (3, true)] {
+            let mut gate = jobs.gate.write().await;
+            let job = enqueue(outbox, "job.plain", ("a", number), Step::FailLater).await;
+            let next = enqueue(outbox, "job.plain", ("a", number + 1), Step::Succeed).await;
+            if is_retry {
+                drop(gate);
+                fixture.wait_for(PARKED, 2).await;
+                gate = jobs.gate.write().await;
+                fixture.make_due().await;
+            }
+            eventually!(jobs.running() == 1);
+            // The first write of `cancel_job` comes ahead of the call, whose wait for the handler has a time limit.
+            let begin = format!(
+                "INSERT INTO inbox_cancellation (consumer, message_id, keep_until) \
+                 SELECT 'job.plain', message_id, occurred_at FROM outbox_message WHERE id = {number}"
+            );
+            let mut transaction = fixture.pool.begin().await.unwrap();
+            DB::run(&mut transaction, begin).await.unwrap();
+            drop(gate);
+            fixture.wait_for(waiting, 1).await;
+            let joined = outbox.join(&mut transaction, MessageContext::new()).await;
+            let mut uow = joined.unwrap();
+            assert_eq!(uow.cancel_job(&job).await.unwrap(), Cancelled);
+            uow.commit().await.unwrap();
+            outbox.commit(transaction).await.unwrap();
+            eventually!(state(outbox, &next).await == JobState::Done);
+            fixture.wait_for(PARKED, 0).await;
+        }
+        assert_eq!(jobs.started(), [1, 2, 3, 3, 4]);
+    }
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_locked_table_is_a_transient_error_on_postgres() {
+        let fixture = outbox_tests::postgres().await;
+        let job = enqueue(&fixture.outbox, "job.plain", ("a", 1), Step::Succeed).await;
+        for build in [
+            "CREATE INDEX ON inbox_message (event_type)",
+            "CREATE INDEX ON outbox_parked_lane (attempts)",
+        ] {
+            let mut transaction = fixture.pool.begin().await.unwrap();
+            sqlx::raw_sql(build)
+                .execute(&mut *transaction)
+                .await
+                .unwrap();
+            let error = try_cancel(&fixture.outbox, &job).await.unwrap_err();
+            assert!(error.is_transient(), "{error}");
+            transaction.rollback().await.unwrap();
+        }
+        assert_eq!(cancel(&fixture.outbox, &job).await, Cancelled);
+    }
 
     async fn a_running_handler_is_too_late_and_the_transaction_continues<DB: TestDatabase>(
         fixture: Fixture<DB>,

@@ -2,6 +2,8 @@
 
 #[cfg(feature = "all-tests")]
 mod cancel;
+#[cfg(feature = "all-tests")]
+mod given_up;
 mod kills;
 #[cfg(feature = "all-tests")]
 mod states;
@@ -30,6 +32,8 @@ enum Step {
     Hang,
     /// It fails without an effect, and is retried.
     Fail,
+    /// It fails like that when the test opens the gate.
+    FailLater,
     /// It fails, and may have had its effect.
     Lose,
     /// It fails for good.
@@ -83,6 +87,10 @@ impl Jobs {
             Step::Succeed => {}
             Step::Hang => drop(self.gate.read().await),
             Step::Fail => return Err(CallError::not_sent("ftp://ada:hunter@storage is down")),
+            Step::FailLater => {
+                drop(self.gate.read().await);
+                return Err(CallError::not_sent("the storage is down"));
+            }
             Step::Lose => return Err(CallError::unknown("the answer is lost")),
             Step::Reject => return Err(CallError::permanent("no such file")),
         }
@@ -132,6 +140,16 @@ handlers! {
     stream(consumer = "job.stream", key = "{message_id}", sequence(of = "{aggregate_id}", late = skip));
     first(consumer = "job.first", key = "{message_id}", after = common);
     second(consumer = "job.second", key = "{message_id}", after = common);
+}
+
+/// It needs no connection, so it can share its commit.
+#[idempotent_handler(consumer = "job.light", key = "{message_id}")]
+async fn light<DB: Backend>(
+    event: &Wanted,
+    _: &mut UnitOfWork<'_, DB>,
+    jobs: State<Arc<Jobs>>,
+) -> Result<(), HandlerError> {
+    jobs.run(event, 0).await.map_err(HandlerError::permanent)
 }
 
 /// A claim is renewed after 400 ms. A failed job is retried only when the test makes it due.

@@ -2,6 +2,8 @@
 -- Returns NULL, or whether the job had begun if another transaction has cancelled it.
 
 -- on postgres
+-- A wait for these tables, as while an index is built, must not look like a wait for a running handler.
+LOCK TABLE outbox_parked_lane, inbox_message IN ROW EXCLUSIVE MODE;
 INSERT INTO inbox_cancellation (consumer, message_id, keep_until)
 VALUES ($1, $2, statement_timestamp() + $3 * interval '1 second')
 ON CONFLICT (message_id, consumer) DO UPDATE SET has_begun = inbox_cancellation.has_begun

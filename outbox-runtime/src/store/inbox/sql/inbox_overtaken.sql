@@ -2,7 +2,8 @@
 -- inserted. Returns the ids of the events above the group's position that the consumer has not handled, although it has
 -- handled one of their aggregate with a higher id and a higher sequence.
 --
--- Republished copies are left out. They have a new id, but share the inbox row of their original.
+-- The key of a cancelled job does not count as handled. Republished copies are left out. They have a new id, but share the
+-- inbox row of their original.
 
 -- on postgres, sqlite, mysql
 SELECT min(position) AS position FROM outbox_subscription WHERE consumer_group = ?1 AND consumer = ''; -- only mysql
@@ -24,6 +25,9 @@ FROM (
                     AND done.idempotency_key <> ALL ($5::text[]) -- only postgres
                     AND done.idempotency_key NOT IN (SELECT value FROM json_each(?5)) -- only sqlite
                     AND done.consumer = ?2 AND done.idempotency_key NOT IN (?5) -- only mysql
+                    AND NOT EXISTS (
+                        SELECT 1 FROM inbox_cancellation AS job WHERE job.message_id = done.message_id AND job.consumer = $2
+                    )
                 LIMIT 1
             ) AS handled
         FROM outbox_message AS own

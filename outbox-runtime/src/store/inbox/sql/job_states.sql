@@ -6,7 +6,7 @@
 -- 4. if it was cancelled, whether it had begun
 -- 5. whether it is handled or discarded
 -- 6. the id of its external call
--- 7. its id as a parked message, if it is the first of its consumer's lane
+-- 7. whether its consumer is absent: the service has registered consumers, and this one is unknown, ended or moved
 -- 8. why it was parked, while it is
 
 -- on postgres, sqlite
@@ -28,7 +28,11 @@ job AS MATERIALIZED (
             SELECT max(id + 0) FROM outbox_parked_message
             WHERE message_id = given.id AND consumer || '' IN (given.consumer, '@relay', '')
         ) AS parked_id,
-        (SELECT max(id + 0) FROM inbox_call WHERE message_id = given.id AND consumer = given.consumer) AS call_id
+        (SELECT max(id + 0) FROM inbox_call WHERE message_id = given.id AND consumer = given.consumer) AS call_id,
+        EXISTS (SELECT 1 FROM inbox_consumer WHERE oldest_version > 0) AND NOT EXISTS (
+            SELECT 1 FROM inbox_consumer
+            WHERE consumer = given.consumer AND ended_at IS NULL AND (moved_at IS NULL OR seen_at > moved_at)
+        ) AS is_absent
     FROM given
 )
 SELECT
@@ -36,6 +40,8 @@ SELECT
         WHEN cancelled.has_begun IS NOT NULL THEN 'cancelled'
         WHEN failure.is_final THEN 'failed'
         WHEN job.has_key THEN 'done'
+        -- It has reached no handler here, and another service may have run it.
+        WHEN job.is_absent AND parked.idempotency_key IS NULL THEN NULL
         WHEN parked.discarded_at IS NOT NULL THEN CASE WHEN attempt.id IS NULL THEN 'cancelled' ELSE 'failed' END
         WHEN lane.waits_for IN ('operator', 'other_release') THEN 'failed'
         WHEN made.state = 'running' AND made.lease_until > statement_timestamp() THEN 'running' -- only postgres
@@ -55,7 +61,7 @@ SELECT
     cancelled.has_begun,
     job.has_key IS NOT NULL OR parked.discarded_at IS NOT NULL,
     made.id,
-    CASE WHEN lane.consumer = job.consumer THEN parked.id END,
+    job.is_absent,
     CASE WHEN parked.discarded_at IS NULL THEN parked.reason END
 FROM job
 LEFT JOIN inbox_cancellation AS cancelled ON cancelled.message_id = job.id AND cancelled.consumer = job.consumer
@@ -76,6 +82,7 @@ SELECT
         WHEN cancelled.has_begun IS NOT NULL THEN 'cancelled'
         WHEN failure.is_final THEN 'failed'
         WHEN handled.consumer IS NOT NULL THEN 'done'
+        WHEN listed.id IS NULL AND service.has_consumers AND parked.idempotency_key IS NULL THEN NULL
         WHEN parked.discarded_at IS NOT NULL THEN CASE WHEN attempt.id IS NULL THEN 'cancelled' ELSE 'failed' END
         WHEN lane.waits_for IN ('operator', 'other_release') THEN 'failed'
         WHEN made.state = 'running' AND made.lease_until > utc_timestamp(6) THEN 'running'
@@ -93,9 +100,14 @@ SELECT
     cancelled.has_begun,
     handled.consumer IS NOT NULL OR parked.discarded_at IS NOT NULL,
     made.id,
-    CASE WHEN lane.consumer = given.consumer THEN parked.id END,
+    listed.id IS NULL AND service.has_consumers,
     CASE WHEN parked.discarded_at IS NULL THEN parked.reason END
 FROM rows_of(?1) AS given
+CROSS JOIN (SELECT count(*) > 0 AS has_consumers FROM inbox_consumer WHERE oldest_version > 0) AS service
+LEFT JOIN inbox_consumer AS listed ON listed.id = (
+    SELECT min(own.id) FROM inbox_consumer AS own
+    WHERE own.consumer = given.consumer AND own.ended_at IS NULL AND (own.moved_at IS NULL OR own.seen_at > own.moved_at)
+)
 LEFT JOIN inbox_message AS handled FORCE INDEX (PRIMARY) ON handled.consumer = given.consumer
     AND handled.idempotency_key = (
         SELECT coalesce(min(own.idempotency_key), given.key) FROM inbox_message AS own FORCE INDEX (inbox_message_id)

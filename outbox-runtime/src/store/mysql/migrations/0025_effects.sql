@@ -5,6 +5,7 @@
 --   outbox_parked_attempt.replay_id  the replay that holds the message
 --   inbox_message.content            the fingerprint of the event, if another message can have its key
 --   inbox_call.content               the same for the event that is sent
+--   inbox_consumer.moved_at          when the consumer was moved to another service. It is back if `seen_at` is later
 
 -- While a statement waits for its lock, as during a backup, all consumers wait too. `migrate` sets a shorter limit.
 SET @outbox_lock_wait = @@lock_wait_timeout, lock_wait_timeout = least(@@lock_wait_timeout, 5);
@@ -35,6 +36,13 @@ EXECUTE add_columns;
 SET @outbox_statement = (
     SELECT coalesce((SELECT content FROM (SELECT 1) AS one LEFT JOIN inbox_call ON false), 'DO 0')
     FROM (SELECT 'ALTER TABLE {inbox_call} ADD content TEXT' AS content) AS missing
+);
+PREPARE add_columns FROM @outbox_statement;
+EXECUTE add_columns;
+
+SET @outbox_statement = (
+    SELECT coalesce((SELECT moved_at FROM (SELECT 1) AS one LEFT JOIN inbox_consumer ON false), 'DO 0')
+    FROM (SELECT 'ALTER TABLE {inbox_consumer} ADD moved_at DATETIME(6)' AS moved_at) AS missing
 );
 PREPARE add_columns FROM @outbox_statement;
 EXECUTE add_columns;

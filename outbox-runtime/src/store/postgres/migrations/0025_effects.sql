@@ -5,6 +5,7 @@
 --   outbox_parked_attempt.replay_id  the replay that holds the message
 --   inbox_message.content            the fingerprint of the event, if another message can have its key
 --   inbox_call.content               the same for the event that is sent
+--   inbox_consumer.moved_at          when the consumer was moved to another service. It is back if `seen_at` is later
 
 -- While a statement waits for its lock, as during a backup, all consumers wait too. `migrate` sets its own limit.
 SELECT set_config('lock_timeout', '5s', true) WHERE current_setting('lock_timeout') = '0';
@@ -16,6 +17,8 @@ ALTER TABLE outbox_parked_attempt ADD COLUMN IF NOT EXISTS code text, ADD COLUMN
 ALTER TABLE inbox_message ADD COLUMN IF NOT EXISTS content text;
 
 ALTER TABLE inbox_call ADD COLUMN IF NOT EXISTS content text;
+
+ALTER TABLE inbox_consumer ADD COLUMN IF NOT EXISTS moved_at timestamptz;
 
 -- The view gets the column `reason`.
 CREATE OR REPLACE VIEW outbox_parked AS

@@ -5,6 +5,7 @@
 --   outbox_parked_attempt.replay_id  the replay that holds the message
 --   inbox_message.content            the fingerprint of the event, if another message can have its key
 --   inbox_call.content               the same for the event that is sent
+--   inbox_consumer.moved_at          when the consumer was moved to another service. It is back if `seen_at` is later
 
 ALTER TABLE outbox_parked_message ADD COLUMN reason TEXT;
 
@@ -14,6 +15,8 @@ ALTER TABLE outbox_parked_attempt ADD COLUMN replay_id TEXT;
 ALTER TABLE inbox_message ADD COLUMN content TEXT;
 
 ALTER TABLE inbox_call ADD COLUMN content TEXT;
+
+ALTER TABLE inbox_consumer ADD COLUMN moved_at INTEGER;
 
 -- The view gets the column `reason`.
 DROP VIEW outbox_parked;

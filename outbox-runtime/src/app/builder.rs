@@ -3,6 +3,7 @@ mod brokers;
 pub(crate) mod facts;
 #[cfg(feature = "recurring")]
 mod recurring;
+mod removed_schedules;
 mod retention;
 mod start;
 mod work;

@@ -33,7 +33,7 @@ const FIELDS: [(&str, u32, &str); 5] = [
 /// use outbox_runtime::recurring::{Cron, Missed};
 ///
 /// let nightly = Cron::new("30 2 * * *", "Europe/Berlin")?;
-/// let each_month_end = Cron::new("0 18 L * *", "UTC")?.missed(Missed::All);
+/// let cleanup = Cron::new("*/15 * * * *", "UTC")?.missed(Missed::Latest);
 /// assert!(Cron::new("0 0 30 2 *", "UTC").is_err());
 /// # Ok::<(), outbox_runtime::recurring::CronError>(())
 /// ```
@@ -52,10 +52,10 @@ pub struct Cron {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Missed {
-    /// Only the newest one is raised. A warning and a metric count the others.
-    #[default]
+    /// Only the newest one is raised, for a job that does all outstanding work. A metric counts the others.
     Latest,
     /// Each one is raised, in order.
+    #[default]
     All,
 }
 
@@ -134,7 +134,7 @@ impl Cron {
         }
     }
 
-    /// Sets the rule for missed ticks. Default: [`Missed::Latest`].
+    /// Sets the rule for missed ticks. Default: [`Missed::All`].
     #[must_use]
     pub const fn missed(mut self, missed: Missed) -> Self {
         self.missed = missed;
@@ -299,7 +299,7 @@ mod tests {
     const DAY: i64 = 86_400;
 
     fn year(expression: &str, zone: &str) -> Vec<i64> {
-        let cron = Cron::new(expression, zone).unwrap().missed(Missed::All);
+        let cron = Cron::new(expression, zone).unwrap();
         let first = cron.after(START - 1).unwrap();
         cron.due(first, None, START + 365 * DAY - 1, usize::MAX)
             .unwrap()
@@ -335,8 +335,8 @@ mod tests {
         let mut random = fastrand::Rng::with_seed(1);
         for expression in ["30 2 * * *", "*/20 1-3 * * *", "0 8 L * *"] {
             let expected = year(expression, "Europe/Berlin");
-            let latest = Cron::new(expression, "Europe/Berlin").unwrap();
-            let all = latest.clone().missed(Missed::All);
+            let all = Cron::new(expression, "Europe/Berlin").unwrap();
+            let latest = all.clone().missed(Missed::Latest);
             let (mut raised, mut next, mut now) = (Vec::new(), expected[0], START);
             while now < START + 200 * DAY {
                 now += random.i64(0..=DAY * random.clone().choice([1, 1, 1, 150]).unwrap());

@@ -79,10 +79,10 @@ impl Raised {
         }
         if let Some((ticks, schedule)) = &self.skipped {
             service.metrics().add(&MISSED_TICKS, &[], *ticks);
-            tracing::warn!(
+            tracing::info!(
                 ticks,
                 schedule,
-                "skipped ticks that were missed while no instance ran; use `Missed::All` to raise each one"
+                "skipped missed ticks, because the stored rule is `Missed::Latest`"
             );
         }
     }

@@ -170,7 +170,7 @@ pub(crate) use workflows::calls::{CallRow, CallState};
 pub(crate) use workflows::calls::{first_call_key, next_call_key};
 pub(crate) use workflows::new_calls::{NewAnswer, NewCall, NewStep};
 pub(crate) use workflows::rates::RateRequest;
-pub(crate) use workflows::recurring::{Advance, OVERDUE_AFTER, RecurringRow};
+pub(crate) use workflows::recurring::{Advance, DeclaredRow, OVERDUE_AFTER, RecurringRow};
 #[cfg(feature = "recurring")]
 pub(crate) use workflows::recurring::{RecurringEvent, RecurringState};
 pub(crate) use workflows::requests::{AnswerRow, RequestRow};

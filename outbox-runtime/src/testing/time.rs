@@ -76,7 +76,7 @@ impl<DB: Backend> TestApp<DB> {
     /// failures. It does not wait for the retries of a message that has failed.
     ///
     /// A schedule with more than 1,500 ticks in `time`, or 9,999 with a clock, gets about 100 steps. Its ticks between them
-    /// count as missed, so by default only the newest one is raised.
+    /// count as missed, so they are raised together, or skipped with `Missed::Latest`.
     ///
     /// It moves the times in the outbox tables back. Your own tables stay unchanged, and so does the time that the program
     /// sees, unless the app has [a clock](Self::start_at). With a clock, all committed events are handled before the time

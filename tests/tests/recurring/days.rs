@@ -221,11 +221,7 @@ async fn a_tick_each_minute_leaves_out_no_other_work_of_a_month() {
     let fixture = sqlite().await;
     let jobs = app(&fixture.outbox, "nudge")
         .recurring("night", nightly(), NightCame {})
-        .recurring(
-            "poll",
-            Cron::new("* * * * *", "UTC").unwrap(),
-            MinutePassed {},
-        );
+        .recurring("poll", crate::latest("* * * * *"), MinutePassed {});
     let app = TestApp::start_at(jobs, at("2027-05-01T12:00:00Z"))
         .await
         .unwrap();

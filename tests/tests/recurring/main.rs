@@ -13,12 +13,14 @@ mod days;
 mod expiry;
 mod layers;
 mod processes;
+mod releases;
 mod ticks;
 mod waiting;
 
 use std::time::Duration;
 
 use outbox_runtime::prelude::*;
+use outbox_runtime::recurring::{Cron, Missed};
 use outbox_tests::bank::Account;
 use outbox_tests::raise;
 use time::OffsetDateTime;
@@ -28,6 +30,15 @@ const DAY: Duration = Duration::from_secs(86_400);
 
 fn at(text: &str) -> OffsetDateTime {
     OffsetDateTime::parse(text, &Rfc3339).unwrap()
+}
+
+fn cron(expression: &str, zone: &str) -> Cron {
+    Cron::new(expression, zone).unwrap()
+}
+
+/// A schedule in UTC that skips missed ticks.
+fn latest(expression: &str) -> Cron {
+    cron(expression, "UTC").missed(Missed::Latest)
 }
 
 /// An app with the consumers whose names begin with `prefix`.

@@ -7,14 +7,14 @@ use outbox_runtime::app::RunningApp;
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
-use outbox_runtime::recurring::{Cron, Missed};
+use outbox_runtime::recurring::Cron;
 use outbox_runtime::schedules::{ScheduleError, ScheduleState};
 use outbox_runtime::testing::TestApp;
 use outbox_test_support::{eventually, rng};
 use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
 use time::OffsetDateTime;
 
-use crate::{DAY, app, at};
+use crate::{DAY, app, at, cron, latest};
 
 on_each_database!(
     #[ci(all)]
@@ -22,7 +22,7 @@ on_each_database!(
     #[ci(all)]
     a_schedule_is_committed_replaced_and_cancelled,
     #[ci(all)]
-    after_a_downtime_only_the_latest_tick_is_raised,
+    after_a_downtime_each_tick_is_raised_or_the_latest,
     #[slow]
     instances_that_crash_raise_each_tick_once_and_in_order,
     #[ci(all)]
@@ -64,10 +64,6 @@ pub fn due(customer: &str) -> ReportDue {
     ReportDue { customer }
 }
 
-fn cron(expression: &str, zone: &str) -> Cron {
-    Cron::new(expression, zone).unwrap()
-}
-
 pub async fn put<DB: Backend>(outbox: &Outbox<DB>, customer: &str, cron: Cron) {
     let mut uow = outbox
         .begin(MessageContext::new().header("user", "ada"))
@@ -77,7 +73,7 @@ pub async fn put<DB: Backend>(outbox: &Outbox<DB>, customer: &str, cron: Cron) {
     uow.commit().await.unwrap();
 }
 
-fn reported<DB: Backend>(app: &TestApp<DB>, customer: &str) -> Vec<OffsetDateTime> {
+pub fn reported<DB: Backend>(app: &TestApp<DB>, customer: &str) -> Vec<OffsetDateTime> {
     let all = app.published::<Reported>().unwrap().into_iter();
     let own = all.filter(|event| event.customer == customer);
     own.map(|event| OffsetDateTime::from_unix_timestamp(event.second).unwrap())
@@ -171,11 +167,13 @@ async fn a_schedule_is_committed_replaced_and_cancelled<DB: TestDatabase>(fixtur
     );
 }
 
-async fn after_a_downtime_only_the_latest_tick_is_raised<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn after_a_downtime_each_tick_is_raised_or_the_latest<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
     let start = async |now| {
         let app = app(&fixture.outbox, "report")
-            .recurring("latest", cron("@daily", "UTC"), due("latest"))
-            .recurring("all", cron("@daily", "UTC").missed(Missed::All), due("all"));
+            .recurring("latest", latest("@daily"), due("latest"))
+            .recurring("all", cron("@daily", "UTC"), due("all"));
         let app = TestApp::start_at(app, at(now)).await.unwrap();
         app.handle_all().await.unwrap();
         app
@@ -197,7 +195,7 @@ async fn instances_that_crash_raise_each_tick_once_and_in_order<DB: TestDatabase
     let now = fixture.outbox.now() - Duration::from_secs(3_600);
     let (hour, last) = (now.hour(), now.unix_timestamp() / 3_600 * 3_600);
     for customer in ["a", "b", "c"] {
-        let daily = cron(&format!("0 {hour} * * *"), "UTC").missed(Missed::All);
+        let daily = cron(&format!("0 {hour} * * *"), "UTC");
         put(&fixture.outbox, customer, daily).await;
     }
     let first = last - 2_999 * 86_400;
@@ -284,7 +282,7 @@ async fn a_definition_changes_when_its_last_instance_has_gone<DB: TestDatabase>(
 async fn an_invalid_row_delays_no_other_and_is_reported<DB: TestDatabase>(fixture: Fixture<DB>) {
     let outbox = &fixture.outbox;
     for customer in ["a", "b"] {
-        put(outbox, customer, cron("@yearly", "UTC")).await;
+        put(outbox, customer, latest("@yearly")).await;
     }
     set_time(
         &fixture,
@@ -331,7 +329,7 @@ async fn an_invalid_row_delays_no_other_and_is_reported<DB: TestDatabase>(fixtur
             .any(|finding| finding.code == "overdue_schedules")
     );
 
-    put(outbox, "a", cron("@yearly", "UTC")).await;
+    put(outbox, "a", latest("@yearly")).await;
     let _next = instance(app(outbox, "none")).await;
     fixture
         .wait_for("SELECT count(*) FROM outbox_message", 2)
@@ -445,7 +443,7 @@ mod slow {
         const ZONES: [&str; 3] = ["Europe/Berlin", "America/New_York", "Australia/Sydney"];
         let (mut now, mut random) = (at("2027-01-01T12:00:00Z"), rng());
         let (end, mut ticks) = (now + 365 * DAY, BTreeMap::<_, Vec<_>>::new());
-        let nightly = |zone| cron("30 2 * * *", zone).missed(Missed::All);
+        let nightly = |zone| cron("30 2 * * *", zone);
         loop {
             let mut declared = app(&Outbox::new("test", fixture.pool.clone()), "report");
             for zone in ZONES {
@@ -480,8 +478,8 @@ mod slow {
 #[ignore = "needs PostgreSQL"]
 async fn a_tick_is_raised_while_the_cleanup_of_schedules_is_blocked() {
     let fixture = outbox_tests::postgres().await;
-    put(&fixture.outbox, "a", cron("@yearly", "UTC")).await;
-    put(&fixture.outbox, "b", cron("@yearly", "UTC")).await;
+    put(&fixture.outbox, "a", latest("@yearly")).await;
+    put(&fixture.outbox, "b", latest("@yearly")).await;
     set_time(&fixture, "next_at", 0).await;
     let invalid = "UPDATE outbox_recurring SET problem = 'invalid' WHERE name = (SELECT min(name) FROM outbox_recurring)";
     fixture.run_sql(invalid).await;

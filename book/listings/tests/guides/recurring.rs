@@ -12,13 +12,13 @@ use crate::{TestResult, outbox};
 const DAY: Duration = Duration::from_secs(24 * 3600);
 
 // ANCHOR: declare
-use outbox_runtime::recurring::{Cron, Missed};
+use outbox_runtime::recurring::Cron;
 
 #[domain_event(version = 1, name = "billing.day-ended")]
 pub struct DayEnded {}
 
 fn app(outbox: Outbox<Postgres>) -> anyhow::Result<App<Postgres>> {
-    let nightly = Cron::new("30 2 * * *", "Europe/Berlin")?.missed(Missed::All);
+    let nightly = Cron::new("30 2 * * *", "Europe/Berlin")?;
     Ok(App::new(outbox).recurring("end-day", nightly, DayEnded {}))
 }
 // ANCHOR_END: declare

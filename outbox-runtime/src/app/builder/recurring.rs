@@ -20,7 +20,8 @@ impl<DB: Backend> App<DB> {
     /// [`local_time`](crate::Metadata::local_time) returns the planned time of a tick. A start raises no tick of its own.
     ///
     /// A changed expression or event applies 30 s after the last instance with the former one has stopped. Without the
-    /// call, the ticks end. [`start`](Self::start) reports an invalid name or event.
+    /// call, the ticks end, and a later release that has it again begins at the present. [`start`](Self::start) reports an
+    /// invalid name or event.
     ///
     /// ```
     /// # use outbox_runtime::prelude::*;
@@ -75,6 +76,11 @@ impl Setup {
     }
 
     /// Stores the declared schedules, and returns the task that raises their ticks.
+    pub(super) fn schedule_names(&self) -> Vec<String> {
+        let all = self.declared.iter().flatten();
+        all.map(|one| one.name.clone()).collect()
+    }
+
     pub(super) async fn declare_schedules(&mut self) -> Result<RecurringTask, AppError> {
         let declared = Vec::from_iter(std::mem::take(&mut self.declared).into_iter().flatten());
         if let Some(tenants) = self.service.tenants {

@@ -7,6 +7,7 @@ use futures_util::future::BoxFuture;
 
 use super::Setup;
 use super::brokers::BrokerPair;
+use super::removed_schedules::Declarations;
 use crate::app::checks;
 use crate::app::checks::unreachable::warn_about_versions;
 use crate::app::checks::{conflicts, debezium, moved_consumers, stored_values, tenants};
@@ -103,8 +104,24 @@ impl Setup {
         let was_format_1 = self.service.store.complete_upgrade().await;
         let was_format_1 = was_format_1.map_err(AppError::Database)?;
         let (cleaner, retention) = self.start_retention(was_format_1).await;
+        let declarations = Declarations {
+            service: self.service.clone(),
+            names: cfg_select! {
+                feature = "recurring" => { self.schedule_names() }
+                _ => { Vec::new() }
+            },
+            consumers: match (group, &handlers) {
+                (Some(_), Ok(handlers)) => {
+                    handlers.registrations().map(|one| one.consumer).collect()
+                }
+                _ => BTreeSet::new(),
+            },
+        };
+        let restarted = retry(|| declarations.restart_removed()).await;
+        restarted.map_err(AppError::Database)?;
         #[cfg(feature = "recurring")]
         let recurring = self.declare_schedules().await?;
+        declarations.record().await;
         let publisher = self
             .publisher
             .as_ref()

@@ -87,6 +87,7 @@ statements! {
     recurring_unmark request_read request_reserve saga_add saga_count saga_due saga_find saga_history saga_hold
     saga_instances saga_key_taken saga_kinds saga_lane saga_list saga_lock saga_note saga_parked saga_ready
     saga_try_lock saga_undos saga_unpublished saga_wake scheduled_exists scheduled_next
+    recurring_declared recurring_mark recurring_remove_omitted
     rate_lock rate_update rate_wait turn_add turn_exists turn_find turn_gap turn_last turn_next turn_queues
     turn_remove turn_waiting turn_wake
 }

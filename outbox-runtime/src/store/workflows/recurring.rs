@@ -39,6 +39,16 @@ pub(crate) struct RecurringRow {
     pub(crate) problem: Option<String>,
 }
 
+/// Which apps have started with and without a declared schedule.
+pub(crate) struct DeclaredRow {
+    pub(crate) name: String,
+    /// The consumers of the last app that has declared it and had any.
+    pub(crate) consumers: Vec<String>,
+    pub(crate) declared_until: OffsetDateTime,
+    /// When an app with one of these consumers has last started without it.
+    pub(crate) omitted_at: Option<OffsetDateTime>,
+}
+
 /// The state of all schedules.
 #[derive(Debug)]
 pub(crate) struct RecurringState {
@@ -179,6 +189,37 @@ impl Store {
         Ok(query.count_changes(connection).await? > 0)
     }
 
+    pub(crate) async fn declared_recurring(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Vec<DeclaredRow>> {
+        self.sql.recurring_declared.query().all(connection).await
+    }
+
+    /// Stores the fields of a [`DeclaredRow`]. Without `consumers`, the stored ones stay.
+    pub(crate) async fn mark_recurring(
+        &self,
+        connection: &mut dyn Session,
+        name: &str,
+        consumers: &[&str],
+        omitted_at: Option<OffsetDateTime>,
+    ) -> SqlResult<()> {
+        let consumers = (!consumers.is_empty()).then(|| serde_json::json!(consumers).to_string());
+        let query = self.sql.recurring_mark.bind(name).bind(&consumers);
+        query.bind(omitted_at).run(connection).await
+    }
+
+    /// Deletes a schedule that an app has omitted, if its next tick is before a time. Returns whether it has.
+    pub(crate) async fn remove_omitted(
+        &self,
+        connection: &mut dyn Session,
+        name: &str,
+        before: OffsetDateTime,
+    ) -> SqlResult<bool> {
+        let query = self.sql.recurring_remove_omitted.bind(name).bind(before);
+        Ok(query.count_changes(connection).await? > 0)
+    }
+
     /// Renews the leases of the schedules with these names and fingerprints. Returns their names.
     pub(crate) async fn renew_recurring(
         &self,
@@ -266,6 +307,20 @@ impl Store {
             ),
         ]);
         self.sql.recurring_advance.bind(rows).run(connection).await
+    }
+}
+
+/// A row of `recurring_declared.sql`.
+impl FromRow for DeclaredRow {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (name, consumers): (_, Option<String>) = row.read()?;
+        let consumers = consumers.and_then(|json| serde_json::from_str(&json).ok());
+        Ok(Self {
+            name,
+            consumers: consumers.unwrap_or_default(),
+            declared_until: row.read()?,
+            omitted_at: row.read()?,
+        })
     }
 }
 

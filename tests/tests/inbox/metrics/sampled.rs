@@ -3,7 +3,7 @@ use std::time::Duration;
 use outbox_runtime::app::App;
 use outbox_runtime::broker::{DatabaseBroker, Subscriber, Subscription};
 use outbox_runtime::prelude::*;
-use outbox_runtime::recurring::Cron;
+use outbox_runtime::recurring::{Cron, Missed};
 use outbox_runtime::testing::TestApp;
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, bank};
@@ -210,7 +210,7 @@ pub async fn missed_ticks_are_counted<DB: TestDatabase>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     fixture.run_sql(bank::SCHEMA).await;
     for day in [0, 3] {
-        let daily = Cron::new("@daily", "UTC").unwrap();
+        let daily = Cron::new("@daily", "UTC").unwrap().missed(Missed::Latest);
         let app = App::new(fixture.outbox.clone())
             .without_consumers()
             .without_table_check::<crate::batches::Sum>()

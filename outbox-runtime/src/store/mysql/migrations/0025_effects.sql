@@ -6,6 +6,8 @@
 --   inbox_message.content            the fingerprint of the event, if another message can have its key
 --   inbox_call.content               the same for the event that is sent
 --   inbox_consumer.moved_at          when the consumer was moved to another service. It is back if `seen_at` is later
+--   outbox_recurring.declared_with   the consumers of the app that declares the schedule, as a JSON array
+--   outbox_recurring.omitted_at      when an app with one of them has started without the schedule
 
 -- While a statement waits for its lock, as during a backup, all consumers wait too. `migrate` sets a shorter limit.
 SET @outbox_lock_wait = @@lock_wait_timeout, lock_wait_timeout = least(@@lock_wait_timeout, 5);
@@ -43,6 +45,15 @@ EXECUTE add_columns;
 SET @outbox_statement = (
     SELECT coalesce((SELECT moved_at FROM (SELECT 1) AS one LEFT JOIN inbox_consumer ON false), 'DO 0')
     FROM (SELECT 'ALTER TABLE {inbox_consumer} ADD moved_at DATETIME(6)' AS moved_at) AS missing
+);
+PREPARE add_columns FROM @outbox_statement;
+EXECUTE add_columns;
+
+SET @outbox_statement = (
+    SELECT coalesce((SELECT declared_with FROM (SELECT 1) AS one LEFT JOIN outbox_recurring ON false), 'DO 0')
+    FROM (
+        SELECT 'ALTER TABLE {outbox_recurring} ADD declared_with MEDIUMTEXT, ADD omitted_at DATETIME(6)' AS declared_with
+    ) AS missing
 );
 PREPARE add_columns FROM @outbox_statement;
 EXECUTE add_columns;

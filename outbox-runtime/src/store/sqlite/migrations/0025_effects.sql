@@ -6,6 +6,8 @@
 --   inbox_message.content            the fingerprint of the event, if another message can have its key
 --   inbox_call.content               the same for the event that is sent
 --   inbox_consumer.moved_at          when the consumer was moved to another service. It is back if `seen_at` is later
+--   outbox_recurring.declared_with   the consumers of the app that declares the schedule, as a JSON array
+--   outbox_recurring.omitted_at      when an app with one of them has started without the schedule
 
 ALTER TABLE outbox_parked_message ADD COLUMN reason TEXT;
 
@@ -76,5 +78,8 @@ INSERT INTO outbox_retention (subject, consumer, age, at_least, archives, declar
 SELECT subject, '', 2592000000, 0, false, 0
 FROM (SELECT 'outbox' AS subject UNION ALL SELECT 'journal' UNION ALL SELECT 'requests') AS subjects
 WHERE NOT EXISTS (SELECT 1 FROM outbox_retention) AND NOT EXISTS (SELECT 1 FROM outbox_migration WHERE version = 7);
+
+ALTER TABLE outbox_recurring ADD COLUMN declared_with TEXT;
+ALTER TABLE outbox_recurring ADD COLUMN omitted_at INTEGER;
 
 INSERT INTO outbox_migration (version, name, compatible_from) VALUES (25, 'effects', 1);

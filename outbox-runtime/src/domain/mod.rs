@@ -42,7 +42,9 @@ pub use invalid_value::InvalidValue;
 pub(crate) use key::has_no_values;
 pub use key::{KeyError, KeyWriter, write_composite_id};
 pub(crate) use key_lookup::KeyLookup;
-pub(crate) use republished::{REPEATED_EFFECTS, REPUBLISH_RUN, REPUBLISHED_FOR, REPUBLISHED_GROUP};
+pub(crate) use republished::{
+    REPEATED_EFFECTS, REPUBLISH_RUN, REPUBLISHED_FOR, REPUBLISHED_GROUP, REPUBLISHED_MISSED,
+};
 pub(crate) use round_trip::Loss;
 pub(crate) use round_trip::Read;
 pub(crate) use shard::fnv1a;

@@ -9,13 +9,16 @@ pub(crate) const REPUBLISHED_GROUP: &str = "republishedgroup";
 pub(crate) const REPUBLISH_RUN: &str = "republishrun";
 /// Allows the consumer to handle the event if it no longer knows whether it has done so before.
 pub(crate) const REPEATED_EFFECTS: &str = "repeatedeffects";
+/// The runtime has republished the event, because an old worker can have skipped it.
+pub(crate) const REPUBLISHED_MISSED: &str = "republishedmissed";
 
 /// The headers of republished events.
-pub(crate) const REPUBLISH_HEADERS: [&str; 4] = [
+pub(crate) const REPUBLISH_HEADERS: [&str; 5] = [
     REPUBLISHED_FOR,
     REPUBLISHED_GROUP,
     REPUBLISH_RUN,
     REPEATED_EFFECTS,
+    REPUBLISHED_MISSED,
 ];
 
 impl Metadata {

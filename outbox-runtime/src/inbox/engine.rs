@@ -29,6 +29,7 @@ use super::sagas::{SagaCountTask, SagaTask, TimeoutGate};
 use super::source::Source;
 use super::subscription::{
     InstanceLease, ListCheckTask, OwnedPartition, Registration, SubscriptionLag, Subscriptions,
+    UnannouncedTask,
 };
 use crate::service::LONG_RUN;
 use crate::store::ConsumerList;
@@ -97,6 +98,7 @@ impl Engine {
         tasks.start(replays.clone());
         if !context.options.has_test_broker {
             tasks.start(DelayTask::new(&context, &pipeline, lag, source));
+            tasks.start(UnannouncedTask(Arc::clone(&context)));
         }
         if let Some(turns) = TurnTask::new(&context) {
             tasks.start(turns);

@@ -1,4 +1,5 @@
-//! The checks of a process that raises events without having announced its handlers. Each event type has one.
+//! The checks of a process that raises events without having announced its handlers. Each event type has one, which
+//! `inbox/subscription/unannounced.rs` explains.
 
 use std::collections::BTreeSet;
 use std::sync::Mutex;

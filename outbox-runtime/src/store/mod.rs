@@ -69,7 +69,7 @@ pub(crate) use error::{Cause, TRANSACTION_OVER, classify, unless_denied};
 pub(crate) use error::{ConflictMark, ErrorClass};
 pub use error::{Error, OnceError, UsageError};
 pub(crate) use inbox::consumer_names::ConsumerNames;
-pub(crate) use inbox::consumers::{ConsumerList, HandlerKey, RegisteredHandler};
+pub(crate) use inbox::consumers::{ConsumerList, HandlerKey, RegisteredHandler, UNTIL_KNOWN};
 pub(crate) use inbox::consumers::{MAX_UNSEEN, MIN_UPTIME, SEEN_INTERVAL};
 pub(crate) use inbox::jobs::{HandlerRow, JobKey, JobRow};
 pub(crate) use inbox::moves::MovedPart;
@@ -82,6 +82,7 @@ pub use inbox::reservations::{InboxStore, Reservation, ReserveResult};
 pub use inbox::running::RunningMessage;
 #[cfg(feature = "sequences")]
 pub(crate) use inbox::sequences::{NumberedMessage, StreamKey, StreamRequest, StreamRow};
+pub(crate) use inbox::unannounced::UnannouncedRow;
 pub(crate) use inspect::activity::{JournalInterval, Probe};
 pub(crate) use inspect::event_lookup::{EventConditions, EventLookup, EventSource};
 pub(crate) use inspect::flow::{FlowEvent, Receipt, Subscription};

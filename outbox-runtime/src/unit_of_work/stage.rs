@@ -421,7 +421,7 @@ impl<DB: Backend> Stage<DB> {
             aggregate,
         };
         if let Some(service) = &self.unannounced {
-            service.check_announced(&row.event_type);
+            service.record_unannounced(&row.event_type, row.aggregate.is_some());
         }
         if self.batch.shared.correlation_id.is_empty() {
             // Default: the id of the first message.

@@ -23,11 +23,8 @@ use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
 use crate::service::WriteTransaction;
-use crate::store::{ConsumerList, Error};
+use crate::store::{ConsumerList, Error, UNTIL_KNOWN};
 
-/// The running instances learn of a new handler with the next renewal of their lease, by default within 5 s. They handle
-/// the events until then without it, so those count as older than the handler too.
-const UNTIL_KNOWN: Duration = Duration::from_secs(10);
 /// A result is used for this time, or for 20 times as long as its statement took if that is longer.
 const MIN_USE: Duration = Duration::from_secs(1);
 

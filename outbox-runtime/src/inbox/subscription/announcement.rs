@@ -6,12 +6,11 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use tracing::{Level, info, warn};
+use tracing::{info, warn};
 
 use super::registration::{join, wait_for_instances};
 use crate::error::error_text;
 use crate::handler::HandlerRegistration;
-use crate::health::HealthHandle;
 use crate::inbox::handlers::{check_renamed, resolve_names};
 use crate::service::{Service, store_read, store_write};
 use crate::store::{Backend, ConsumerList, Error, HandlerKey, Signal};
@@ -28,9 +27,9 @@ pub(crate) struct Announcement(Vec<&'static HandlerRegistration>);
 impl<DB: Backend> Outbox<DB> {
     /// Makes the service's workers keep the events for the handlers of this program, before a worker has them.
     ///
-    /// Call it at startup in a process that commits events without an [`App`](crate::App), which does it itself.
-    /// Otherwise, a worker of the previous release acknowledges the events for a new handler, and they are lost. The
-    /// process logs a warning if it raises such an event.
+    /// An [`App`](crate::App) does this itself. A process without one need not call it: old workers then skip the events
+    /// for a new handler, and the new worker republishes them. Call it if these events must not arrive late, or if the
+    /// handlers read the outbox of another service.
     ///
     /// `wanted` selects consumers by name. The call returns when all running workers know the handlers. It has no
     /// effect before the service's first worker has started. A handler that no worker runs ends after 7 days.
@@ -58,41 +57,6 @@ impl<DB: Backend> Outbox<DB> {
                 .await
         };
         self.inner.in_time(TIMEOUT, ANNOUNCING, announce).await
-    }
-}
-
-impl Service {
-    /// Warns if this program has a handler for the event type that the service's workers don't know.
-    pub(crate) fn check_announced(&self, event_type: &str) {
-        if !self.unannounced.is_new(event_type) {
-            return;
-        }
-        let own = Announcement::new(|one| one.event_type == event_type);
-        if own.is_empty() {
-            return;
-        }
-        // Another handler of the consumer can have its `start` or its former name.
-        let handlers =
-            Announcement::new(|one| own.0.iter().any(|own| own.consumer == one.consumer));
-        let (service, event_type) = (self.clone(), event_type.to_owned());
-        self.unannounced.start(async move {
-            // The role of a writer may lack the privilege.
-            let list = service.in_time(TIMEOUT, ANNOUNCING, read_list(&service)).await;
-            let Some(list) = list.ok().filter(|list| list.group.is_some()) else {
-                return;
-            };
-            let mut new = handlers.new_keys(&list).unwrap_or_default();
-            new.retain(|key| key.event_type == event_type);
-            if !new.is_empty() {
-                let (name, consumers) = (service.name(), names(&new));
-                let text = format!(
-                    "the workers of `{name}` don't know these consumers of {event_type}: {consumers}; they can skip the \
-                     events of this process; call `Outbox::announce_handlers` with the service's consumers before the \
-                     first commit, and republish the missed events"
-                );
-                HealthHandle::new().log(Level::WARN, ANNOUNCING, text);
-            }
-        });
     }
 }
 
@@ -162,7 +126,7 @@ impl Announcement {
         wait_for_instances(service, group).await.map(drop)
     }
 
-    fn new_keys(&self, list: &ConsumerList) -> Result<Vec<HandlerKey>, Error> {
+    pub(super) fn new_keys(&self, list: &ConsumerList) -> Result<Vec<HandlerKey>, Error> {
         let names = resolve_names(self.0.iter().copied(), list)?;
         let mut new = Vec::new();
         // The worker begins the history of a new consumer, which then has all events.

@@ -10,6 +10,7 @@ pub(in crate::store) const OBJECTS: [&str; 55] = [
     "inbox_source",
     "outbox_broker",
     "outbox_tenancy",
+    "outbox_unannounced",
     "outbox_retention",
     "outbox_shard",
     "outbox_slot",

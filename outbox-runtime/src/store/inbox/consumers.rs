@@ -15,6 +15,9 @@ pub(crate) const SEEN_INTERVAL: Duration = Duration::from_hours(1);
 pub(crate) const MAX_UNSEEN: Duration = Duration::from_hours(7 * 24);
 /// An instance ends the handlers of others only after this time, so that after a long downtime all programs can start.
 pub(crate) const MIN_UPTIME: Duration = Duration::from_hours(1);
+/// The running instances learn of a new handler with the next renewal of their lease, by default within 5 s. They handle
+/// the events until then without it, so those count as older than the handler too.
+pub(crate) const UNTIL_KNOWN: Duration = Duration::from_secs(10);
 /// Releases up to 0.1.13 read the clock for each handler of a statement.
 const SAME_START: Duration = Duration::from_millis(10);
 

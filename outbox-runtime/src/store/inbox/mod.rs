@@ -12,3 +12,4 @@ pub(super) mod reservations;
 pub(super) mod running;
 #[cfg(feature = "sequences")]
 pub(super) mod sequences;
+pub(super) mod unannounced;

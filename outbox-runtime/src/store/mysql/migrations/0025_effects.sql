@@ -108,5 +108,20 @@ SELECT subject, '', 2592000000, 0, false, '1970-01-01'
 FROM (SELECT 'outbox' AS subject UNION ALL SELECT 'journal' UNION ALL SELECT 'requests') AS subjects
 WHERE NOT EXISTS (SELECT 1 FROM outbox_retention);
 
+
+-- A process without an app has raised events that the workers can have skipped. The first worker with their handler
+-- republishes them.
+--   consumer     the consumer that the process has for them, or empty for the first one that the event type gets
+--   is_unlisted  whether the process has seen that the list of consumers lacks it
+--   since        a time before the first event
+CREATE TABLE IF NOT EXISTS outbox_unannounced (
+    id BIGINT NOT NULL AUTO_INCREMENT PRIMARY KEY,
+    event_type TEXT NOT NULL,
+    consumer TEXT NOT NULL,
+    is_unlisted BOOLEAN NOT NULL,
+    since DATETIME(6) NOT NULL
+) ENGINE InnoDB ROW_FORMAT DYNAMIC CHARACTER SET utf8mb4
+/*!80000 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */;
+
 INSERT INTO outbox_migration (version, name, compatible_from) VALUES (25, 'effects', 1)
 ON DUPLICATE KEY UPDATE name = name;

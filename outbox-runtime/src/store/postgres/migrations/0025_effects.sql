@@ -101,4 +101,34 @@ WHERE NOT EXISTS (SELECT 1 FROM outbox_retention) AND NOT EXISTS (SELECT 1 FROM 
 
 ALTER TABLE outbox_recurring ADD COLUMN IF NOT EXISTS declared_with text, ADD COLUMN IF NOT EXISTS omitted_at timestamptz;
 
+-- A process without an app has raised events that the workers can have skipped. The first worker with their handler
+-- republishes them.
+--   consumer     the consumer that the process has for them, or empty for the first one that the event type gets
+--   is_unlisted  whether the process has seen that the list of consumers lacks it
+--   since        a time before the first event
+CREATE TABLE IF NOT EXISTS outbox_unannounced (
+    id          bigint      GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    event_type  text        NOT NULL,
+    consumer    text        NOT NULL,
+    is_unlisted boolean     NOT NULL,
+    since       timestamptz NOT NULL
+);
+
+DO $privileges$
+DECLARE
+    events pg_class := (SELECT class FROM pg_class AS class WHERE reltype = pg_typeof(NULL::outbox_message));
+    created regtype := pg_typeof(NULL::outbox_unannounced);
+    one record;
+BEGIN
+    -- A role that can raise events can use this table.
+    EXECUTE format('ALTER TABLE %s OWNER TO %s', created, events.relowner::regrole);
+    FOR one IN
+        SELECT privilege_type, CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END AS receiver
+        FROM aclexplode(events.relacl)
+    LOOP
+        EXECUTE format('GRANT %s ON %s TO %s', one.privilege_type, created, one.receiver);
+    END LOOP;
+END
+$privileges$;
+
 INSERT INTO outbox_migration (version, name, compatible_from) VALUES (25, 'effects', 1);

@@ -82,4 +82,17 @@ WHERE NOT EXISTS (SELECT 1 FROM outbox_retention) AND NOT EXISTS (SELECT 1 FROM 
 ALTER TABLE outbox_recurring ADD COLUMN declared_with TEXT;
 ALTER TABLE outbox_recurring ADD COLUMN omitted_at INTEGER;
 
+-- A process without an app has raised events that the workers can have skipped. The first worker with their handler
+-- republishes them.
+--   consumer     the consumer that the process has for them, or empty for the first one that the event type gets
+--   is_unlisted  whether the process has seen that the list of consumers lacks it
+--   since        a time before the first event
+CREATE TABLE IF NOT EXISTS outbox_unannounced (
+    id          INTEGER PRIMARY KEY AUTOINCREMENT,
+    event_type  TEXT    NOT NULL,
+    consumer    TEXT    NOT NULL,
+    is_unlisted INTEGER NOT NULL,
+    since       INTEGER NOT NULL
+) STRICT;
+
 INSERT INTO outbox_migration (version, name, compatible_from) VALUES (25, 'effects', 1);

@@ -1,0 +1,65 @@
+//! The events that a process has raised for handlers that the workers did not know.
+
+use std::time::Duration;
+
+use time::OffsetDateTime;
+
+use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::{MAX_UNSEEN, Session, SqlResult, Store};
+
+/// A row of `outbox_unannounced`. The migration describes its columns.
+pub(crate) struct UnannouncedRow {
+    pub(crate) id: i64,
+    pub(crate) event_type: String,
+    pub(crate) consumer: String,
+    pub(crate) is_unlisted: bool,
+    pub(crate) since: OffsetDateTime,
+    /// Whether it is as old as an announcement that ends.
+    pub(crate) is_expired: bool,
+}
+
+impl Store {
+    /// Adds a row for events that this process has raised for the time `age`.
+    pub(crate) async fn add_unannounced(
+        &self,
+        connection: &mut dyn Session,
+        event_type: &str,
+        (consumer, is_unlisted): (&str, bool),
+        age: Duration,
+    ) -> SqlResult<()> {
+        let query = self.sql.unannounced_add.bind(event_type).bind(consumer);
+        query.bind(is_unlisted).bind(age).run(connection).await
+    }
+
+    pub(crate) async fn unannounced(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Vec<UnannouncedRow>> {
+        let query = self.sql.unannounced_read.bind(MAX_UNSEEN);
+        query.all(connection).await
+    }
+
+    /// Returns the number of deleted rows.
+    pub(crate) async fn remove_unannounced(
+        &self,
+        connection: &mut dyn Session,
+        ids: &[i64],
+    ) -> SqlResult<u64> {
+        let query = self.sql.unannounced_remove.bind(ids);
+        query.count_changes(connection).await
+    }
+}
+
+/// A row of `unannounced_read.sql`.
+impl FromRow for UnannouncedRow {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            id: row.read()?,
+            event_type: row.read()?,
+            consumer: row.read()?,
+            is_unlisted: row.read()?,
+            since: row.read()?,
+            is_expired: row.read()?,
+        })
+    }
+}

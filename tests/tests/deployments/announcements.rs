@@ -139,19 +139,3 @@ async fn an_announcement_and_an_absent_module_end_after_a_week() {
     tokio::time::resume();
     eventually!((site.fixture.number(HANDLERS).await, modules().await) == (4, 0));
 }
-
-#[tokio::test]
-async fn an_import_that_has_not_announced_its_handler_gets_one_warning() {
-    let (log, _guard) = Log::record();
-    let mut site = Site::new(outbox_tests::sqlite().await).await;
-    let _old = site.process(0).workers().await;
-    let warnings = || log.text().matches("consumers of Refunded: refunds").count();
-    let import = site.process(1);
-    site.commit(&import, 1, 0..3).await;
-    eventually!(warnings() == 1);
-    site.commit(&import, 1, 0..3).await;
-    // Another process has announced it.
-    let _web = start(site.process(1).web(SHOP)).await;
-    site.commit(&site.process(1), 1, 0..3).await;
-    assert_eq!(warnings(), 1);
-}

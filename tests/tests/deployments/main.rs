@@ -24,6 +24,8 @@ mod own_writes;
 mod program;
 mod settings;
 mod site;
+#[cfg(feature = "all-tests")]
+mod unannounced;
 
 #[cfg(feature = "all-tests")]
 #[path = ""]

@@ -82,16 +82,8 @@ impl Prechecks {
         let mut verdicts = Vec::with_capacity(messages.len());
         for &keyed in messages {
             let metadata = &keyed.message.metadata;
-            let is_overtaken = !keyed.may_be_late
-                && self.added.is_in_doubt(keyed.handler, metadata)
-                && Box::pin(
-                    self.added
-                        .is_overtaken(&self.context, transaction, keyed, messages),
-                )
-                .await?;
             let mut verdict = match handled.contains(&metadata.message_id.as_uuid()) {
                 true => Verdict::Duplicate,
-                false if is_overtaken => Verdict::Dropped,
                 false => Verdict::Run(None),
             };
             for (_, run) in CHECKS.iter().filter(|(applies, _)| applies(metadata)) {
@@ -102,6 +94,12 @@ impl Prechecks {
                     Verdict::Run(replacement) => Verdict::Run(replacement.or(earlier)),
                     skipped => skipped,
                 };
+            }
+            if let Verdict::Run(_) = verdict {
+                let added = &self.added;
+                added
+                    .check(&self.context, transaction, keyed, messages)
+                    .await?;
             }
             verdicts.push(verdict);
         }

@@ -1,13 +1,17 @@
-//! Skips an event that is older than its handler, if the consumer has already handled a later event of the aggregate.
+//! Refuses an event that is older than its handler, if the consumer has already handled a later event of the aggregate. It
+//! becomes a dead letter, because only an operator knows whether its effect is still right.
 //!
 //! A subscription repeats the events above the group's position, and a handler that was added later has no keys for
 //! them. Usually that is harmless, because it gets all of them in order (`subscription/registration.rs`). But its
 //! consumer can be ahead if it had handlers for other events before. The old event would then overwrite newer state.
 //!
-//! Skipping all events that are older than the handler would lose those that wait at a deployment. And the inbox does not
+//! Refusing all events that are older than the handler would include those that wait at a deployment. And the inbox does not
 //! store aggregates. So one statement joins it with the outbox, which works only for a service that reads its own outbox
 //! with `DatabaseBroker`. That statement reads many rows, so its result is used for a while. An outdated result can only
 //! miss an event.
+//!
+//! The events that `subscription/unannounced.rs` republishes can be overtaken too, with each broker. They are no longer above
+//! the position, so each has its own statement.
 
 use std::collections::{BTreeMap, HashSet};
 use std::time::Duration;
@@ -15,16 +19,19 @@ use std::time::Duration;
 use time::OffsetDateTime;
 use tokio::sync::Mutex;
 use tokio::time::Instant;
-use tracing::warn;
 use uuid::Uuid;
 
-use crate::domain::Metadata;
+use crate::domain::{Metadata, REPUBLISHED_MISSED};
 use crate::inbox::context::Context;
+use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
 use crate::service::WriteTransaction;
-use crate::store::{ConsumerList, Error, UNTIL_KNOWN};
+use crate::store::{ConsumerList, Error, FailureCode, UNTIL_KNOWN};
 
+const CHECKING: &str = "checking the order for a new handler";
+const OVERTAKEN: &str = "the handler is new, and its consumer has already handled a later event of the aggregate; requeue \
+                         this event if its effect is still right, or else discard it";
 /// A result is used for this time, or for 20 times as long as its statement took if that is longer.
 const MIN_USE: Duration = Duration::from_secs(1);
 
@@ -34,7 +41,7 @@ pub(crate) struct AddedHandlers(BTreeMap<(&'static str, &'static str), Added>);
 
 struct Added {
     at: OffsetDateTime,
-    /// The events to skip, and until when that result is used.
+    /// The events to refuse, and until when that result is used.
     overtaken: Mutex<(HashSet<Uuid>, Instant)>,
 }
 
@@ -77,8 +84,32 @@ impl AddedHandlers {
         })
     }
 
-    /// `reserved` has all messages whose keys the transaction may have inserted.
-    pub(super) async fn is_overtaken(
+    /// Fails if the message is overtaken. `reserved` has all messages whose keys the transaction may have inserted.
+    pub(super) async fn check(
+        &self,
+        context: &Context,
+        transaction: &mut WriteTransaction,
+        keyed: KeyedMessage<'_>,
+        reserved: &[KeyedMessage<'_>],
+    ) -> Result<(), Failure> {
+        let (handler, event) = (keyed.handler, &keyed.message.metadata);
+        let is_overtaken = if keyed.may_be_late {
+            false
+        } else if event.headers.contains_key(REPUBLISHED_MISSED) {
+            let (store, consumer) = (context.store(), handler.registration.consumer);
+            let later = store.has_handled_later(transaction.connection(), consumer, event);
+            Box::pin(later).await.map_err(Error::database(CHECKING))?
+        } else {
+            self.is_in_doubt(handler, event)
+                && Box::pin(self.is_overtaken(context, transaction, keyed, reserved)).await?
+        };
+        match is_overtaken {
+            true => Err(Failure::refused_as(FailureCode::Overtaken, OVERTAKEN)),
+            false => Ok(()),
+        }
+    }
+
+    async fn is_overtaken(
         &self,
         context: &Context,
         transaction: &mut WriteTransaction,
@@ -102,24 +133,9 @@ impl AddedHandlers {
             let ids = ids.await;
             // A statement that keeps timing out must not stop the consumer, so a slow failure is not repeated at once either.
             last.1 = Instant::now() + start.elapsed() * 20;
-            last.0 = HashSet::from_iter(
-                ids.map_err(Error::database("checking the order for a new handler"))?,
-            );
+            last.0 = HashSet::from_iter(ids.map_err(Error::database(CHECKING))?);
             last.1 = last.1.max(Instant::now() + MIN_USE);
         }
-        let is_overtaken = last.0.contains(&event.message_id.as_uuid());
-        // Each one is logged, because nothing else tells an operator what to republish.
-        if let Some(of) = event.aggregate.as_ref().filter(|_| is_overtaken) {
-            warn!(
-                consumer = handler.name,
-                message_id = %event.message_id,
-                event_type = event.event_type,
-                aggregate_type = of.aggregate_type,
-                aggregate_id = of.aggregate_id,
-                "a new handler skips an event, because its consumer has already handled a later one of the aggregate; \
-                 republish the event if it must be handled"
-            );
-        }
-        Ok(is_overtaken)
+        Ok(last.0.contains(&event.message_id.as_uuid()))
     }
 }

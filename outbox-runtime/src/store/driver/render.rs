@@ -1,5 +1,5 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-pub(in crate::store) const OBJECTS: [&str; 55] = [
+pub(in crate::store) const OBJECTS: [&str; 56] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",

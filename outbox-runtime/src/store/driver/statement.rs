@@ -40,7 +40,7 @@ statements! {
     move_removed_read move_removed_write move_sagas_read move_sagas_write move_state move_streams_read move_streams_write
     pause_add pause_end pause_instances replay_held replay_release replay_state running_add running_clear running_read
     cancel_begin cancel_call cancel_finish cancel_limit cancel_lock cancel_read cancel_remove cancel_unlimit
-    unannounced_add unannounced_read unannounced_remove
+    inbox_later unannounced_add unannounced_read unannounced_remove
     handlers_differ handlers_store job_events job_lock_running job_states
     #[cfg(feature = "sequences")] sequence_advance
     #[cfg(feature = "sequences")] sequence_early

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use time::OffsetDateTime;
 
+use crate::domain::Metadata;
 use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::{MAX_UNSEEN, Session, SqlResult, Store};
 
@@ -37,6 +38,23 @@ impl Store {
     ) -> SqlResult<Vec<UnannouncedRow>> {
         let query = self.sql.unannounced_read.bind(MAX_UNSEEN);
         query.all(connection).await
+    }
+
+    /// Whether a consumer has handled a later event of this event's aggregate, from the service's own outbox.
+    pub(crate) async fn has_handled_later(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+        event: &Metadata,
+    ) -> SqlResult<bool> {
+        let Some(of) = &event.aggregate else {
+            return Ok(false);
+        };
+        let query = self.sql.inbox_later.bind(consumer);
+        let query = query.bind(&*of.aggregate_type).bind(&*of.aggregate_id);
+        let query = query.bind(of.sequence).bind(event.occurred_at);
+        let row: Option<bool> = query.optional(connection).await?;
+        Ok(row.is_some())
     }
 
     /// Returns the number of deleted rows.

@@ -107,6 +107,8 @@ stored_names! {
         ReusedSequence = "reused_sequence",
         /// Its handler has `shared_key`, and the call of the first event is not finished. No limit of attempts ends this wait.
         BehindFirst = "behind_first",
+        /// Its handler is new, and its consumer has already handled a later event of its aggregate.
+        Overtaken = "overtaken",
         /// It is part of a replay, and waits for the operator's decision.
         Replay = "replay",
         /// No consumer handles its event type.
@@ -143,7 +145,7 @@ impl FailureCode {
 
     /// Whether the message is a dead letter that delays no other message, whatever the retry policy.
     pub(crate) const fn leaves_lane(self) -> bool {
-        matches!(self, Self::Ended | Self::ReusedKey)
+        matches!(self, Self::Ended | Self::ReusedKey | Self::Overtaken)
     }
 
     /// The reason of a message that is parked because of this failure.

@@ -12,14 +12,14 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
 use outbox_test_support::eventually;
 use outbox_tests::{
-    Fixture, Log, RunningConsumer, TestDatabase, consumer_options, on_each_database, postgres,
+    Fixture, RunningConsumer, TestDatabase, consumer_options, on_each_database, postgres,
 };
 use sqlx::{Postgres, Transaction};
 use tokio::sync::RwLock;
 
 on_each_database!(
     #[ci(all)]
-    a_new_handler_skips_only_what_its_consumer_has_passed,
+    a_new_handler_refuses_only_what_its_consumer_has_passed,
     #[ci(all)]
     a_republished_event_makes_no_waiting_one_late,
 );
@@ -27,6 +27,8 @@ on_each_database!(
 const ACCOUNTS: i64 = 40;
 const PARKED_RENAMES: &str =
     "SELECT count(*) FROM outbox_parked_message WHERE event_type = 'Renamed'";
+const OVERTAKEN: &str = "SELECT count(*) FROM outbox_parked WHERE state = 'dead'
+    AND id IN (SELECT parked_id FROM outbox_parked_attempt WHERE code = 'overtaken')";
 const LEDGER: &str = "new_handlers::book";
 const INDEX: &str = "new_handlers::index";
 const RENAME: &str = "new_handlers::rename";
@@ -110,6 +112,8 @@ struct Bank<DB: TestDatabase> {
 
 impl<DB: TestDatabase> Bank<DB> {
     fn new(fixture: Fixture<DB>) -> Self {
+        // The writer has an app without handlers, so nothing is republished for them.
+        drop(App::new(fixture.outbox.clone()));
         let seen = Arc::default();
         Self { fixture, seen }
     }
@@ -205,7 +209,7 @@ async fn a_new_consumer_gets_each_event_from_the_position_on_in_order() {
     assert_eq!(bank.seen.of("ledger", 0), [1, 2, 3, 4, 5]);
 }
 
-async fn a_new_handler_skips_only_what_its_consumer_has_passed<DB: TestDatabase>(
+async fn a_new_handler_refuses_only_what_its_consumer_has_passed<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     let bank = Bank::new(fixture);
@@ -219,6 +223,11 @@ async fn a_new_handler_skips_only_what_its_consumer_has_passed<DB: TestDatabase>
 
     let _new = bank.start(&[INDEX, RENAME]).await;
     bank.finish(&[2, 3, 4, 5, 6]).await;
+    bank.fixture.wait_for(OVERTAKEN, ACCOUNTS).await;
+    let requeued = bank.fixture.requeue(ParkedFilter::new().parked()).await;
+    assert_eq!(requeued, ACCOUNTS as u64);
+    bank.fixture.wait_for(PARKED_RENAMES, 0).await;
+    bank.finish(&[2, 3, 4, 5, 6, 1, 7]).await;
 }
 
 /// The copy of a handled event comes last in the outbox, and has the message id of the original. The waiting event has a
@@ -241,8 +250,7 @@ async fn a_republished_event_makes_no_waiting_one_late<DB: TestDatabase>(fixture
 /// An instance of version 0.1.23 does the same when it repeats events after it has learnt of a new consumer.
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn an_event_that_the_old_release_parks_after_a_later_one_is_skipped() {
-    let (log, _guard) = Log::record();
+async fn an_event_that_the_old_release_parks_after_a_later_one_is_a_dead_letter() {
     let bank = Bank::new(postgres().await);
     let old = bank.start(&[INDEX]).await;
     let _gap = bank.hold_positions().await;
@@ -260,15 +268,7 @@ async fn an_event_that_the_old_release_parks_after_a_later_one_is_skipped() {
 
     let _new = bank.start(&[INDEX, RENAME]).await;
     bank.finish(&[2, 3]).await;
-    let log = log.text();
-    let warnings = Vec::from_iter(
-        log.lines()
-            .filter(|line| line.contains("a new handler skips")),
-    );
-    for account in 0..ACCOUNTS {
-        let id = format!("aggregate_id=\"{account}\"");
-        assert!(warnings.iter().any(|line| line.contains(&id)), "{id}");
-    }
+    bank.fixture.wait_for(OVERTAKEN, ACCOUNTS).await;
 }
 
 /// With `OnDead::Continue`, the consumer has passed the dead letters on purpose.

@@ -26,10 +26,6 @@ async fn main() -> anyhow::Result<()> {
         Some("move-jobs") => return move_jobs(&outbox).await,
         Some(other) => bail!("unknown command {other:?}; pass `web`, `move-jobs` or nothing"),
     };
-    // Otherwise, a worker of the last release would acknowledge the events of a new kind of job.
-    // ANCHOR: announce
-    outbox.announce_handlers(|_| true).await?;
-    // ANCHOR_END: announce
     let data = Data::new(outbox.clone());
     let web = move || {
         actix_web::App::new()

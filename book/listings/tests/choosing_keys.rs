@@ -176,8 +176,9 @@ async fn only_a_key_of_the_action_has_the_right_effect() -> Result<(), Box<dyn s
         .start()
         .await?;
     let handled = async {
-        // Four consumers get three payments, and one of them gets the refund. Three events are duplicates.
-        eventually!(running.counts().consumers.handled >= 10);
+        // Four consumers get three payments, and one of them gets the refund. Three events have a known key and
+        // other content.
+        eventually!(running.counts().consumers.handled >= 10 && running.counts().consumers.dead == 3);
     };
     tokio::time::timeout(Duration::from_secs(60), handled).await?;
     running.shutdown().await?;

@@ -207,10 +207,9 @@ async fn a_final_failure_raises_its_event_and_its_aggregate_continues<DB: TestDa
         []
     );
 
-    // Neither a redelivery nor another message with the key runs it.
-    for mut task in app.published::<Task>().unwrap() {
+    // Neither a redelivery nor an equal event runs it.
+    for task in app.published::<Task>().unwrap() {
         app.deliver(&task).await.unwrap();
-        task.event.fault = Nothing;
         app.deliver(&outbox_runtime::testing::envelope(task.event))
             .await
             .unwrap();

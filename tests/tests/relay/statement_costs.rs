@@ -13,7 +13,7 @@ use crate::statement_files::postgres_statements;
 
 /// Parts of statements that the runtime completes, blocks that have no plan, and statements for one row that leave out
 /// arguments of their file.
-const INCOMPLETE: [&str; 16] = [
+const INCOMPLETE: [&str; 17] = [
     "backlogs_prepare",
     "cancel_begin",
     "cancel_call",

@@ -11,17 +11,18 @@
     AND own.consumer <> ALL ($3::text[]) -- only postgres
     AND own.consumer NOT IN (SELECT value FROM json_each(?3)) -- only sqlite
     AND NOT json_contains(?3, json_quote(own.consumer)) -- only mysql
-    -- A key with a content only seems to be built from the message id, such as the correlation id of a first event.
-    AND (NOT $4 OR (
-        own.content IS NULL
-        AND strpos(own.idempotency_key, own.message_id::text) > 0 -- only postgres
-        AND instr(replace(own.idempotency_key, '-', ''), lower(hex(own.message_id))) > 0 -- only sqlite, mysql
-    ))
-    -- The event of a cancelled job can still arrive. As a join, this could read all cancellations.
-    AND (
-        SELECT 1 FROM inbox_cancellation AS cancelled
-        WHERE cancelled.message_id = own.message_id AND cancelled.consumer = own.consumer
-            AND cancelled.keep_until > statement_timestamp() -- only postgres
-            AND cancelled.keep_until > CAST(unixepoch('subsec') * 1000 AS INTEGER) -- only sqlite
-            AND cancelled.keep_until > utc_timestamp(6) -- only mysql
-    ) IS NULL
+    -- Without `CASE`, PostgreSQL expects few matches and a long scan, and compiles the statement.
+    AND CASE
+        -- A key with a content only seems to be built from the message id, such as the correlation id of a first event.
+        WHEN $4 AND own.content IS NOT NULL THEN false
+        WHEN $4 AND strpos(own.idempotency_key, own.message_id::text) = 0 THEN false -- only postgres
+        WHEN $4 AND instr(replace(own.idempotency_key, '-', ''), lower(hex(own.message_id))) = 0 THEN false -- only sqlite, mysql
+        -- The event of a cancelled job can still arrive. As a join, this could read all cancellations.
+        ELSE (
+            SELECT 1 FROM inbox_cancellation AS cancelled
+            WHERE cancelled.message_id = own.message_id AND cancelled.consumer = own.consumer
+                AND cancelled.keep_until > statement_timestamp() -- only postgres
+                AND cancelled.keep_until > CAST(unixepoch('subsec') * 1000 AS INTEGER) -- only sqlite
+                AND cancelled.keep_until > utc_timestamp(6) -- only mysql
+        ) IS NULL
+    END

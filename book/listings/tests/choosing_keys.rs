@@ -178,7 +178,9 @@ async fn only_a_key_of_the_action_has_the_right_effect() -> Result<(), Box<dyn s
     let handled = async {
         // Four consumers get three payments, and one of them gets the refund. Three events have a known key and
         // other content.
-        eventually!(running.counts().consumers.handled >= 10 && running.counts().consumers.dead == 3);
+        eventually!(
+            running.counts().consumers.handled >= 10 && running.counts().consumers.dead == 3
+        );
     };
     tokio::time::timeout(Duration::from_secs(60), handled).await?;
     running.shutdown().await?;

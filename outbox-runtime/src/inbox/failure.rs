@@ -13,9 +13,8 @@ use crate::domain::Metadata;
 use crate::error::error_text::{self, with_causes};
 use crate::handler::{Classify, FailureKind, HandlerError, Refusal};
 use crate::policy::backoff::Backoff;
-pub(super) use crate::store::FailureCode as FailureCause;
 use crate::store::stored_texts::UNDECODABLE;
-use crate::store::{Cause, Error, UsageError};
+use crate::store::{Cause, Error, FailureCode, UsageError};
 use crate::unit_of_work::{
     Notes, is_database_failure, is_serialization_failure, is_version_conflict,
 };
@@ -37,7 +36,7 @@ struct HandlerTimeout(Duration);
 #[derive(Debug)]
 pub(crate) struct Failure {
     pub(super) kind: FailureKind,
-    pub(super) cause: FailureCause,
+    pub(super) cause: FailureCode,
     /// It is a transient error of a database: the service's own, or another one that the handler uses.
     pub(super) is_of_database: bool,
     /// The response to the commit was lost, so the attempt may have been successful.
@@ -71,14 +70,14 @@ impl Failure {
     pub(super) fn of_handler(error: &HandlerError) -> Self {
         let source = error.get_ref();
         let cause = match error.refusal() {
-            Some(Refusal::Undecodable) => FailureCause::Undecodable,
-            Some(Refusal::UndecodableAnswer) => FailureCause::UndecodableAnswer,
-            Some(Refusal::UnreadableSaga) => FailureCause::UnreadableSaga,
-            Some(Refusal::TooEarly) => FailureCause::Early,
-            Some(Refusal::TooLate) => FailureCause::Ended,
-            None if is_version_conflict(source) => FailureCause::Conflict,
-            None if is_serialization_failure(source) => FailureCause::Runtime,
-            None => FailureCause::Handler,
+            Some(Refusal::Undecodable) => FailureCode::Undecodable,
+            Some(Refusal::UndecodableAnswer) => FailureCode::UndecodableAnswer,
+            Some(Refusal::UnreadableSaga) => FailureCode::UnreadableSaga,
+            Some(Refusal::TooEarly) => FailureCode::Early,
+            Some(Refusal::TooLate) => FailureCode::Ended,
+            None if is_version_conflict(source) => FailureCode::Conflict,
+            None if is_serialization_failure(source) => FailureCode::Runtime,
+            None => FailureCode::Handler,
         };
         Self::new(error.failure_kind(), cause, source)
     }
@@ -108,7 +107,7 @@ impl Failure {
             return self;
         }
         Self {
-            cause: FailureCause::LostRace,
+            cause: FailureCode::LostRace,
             ..self
         }
     }
@@ -128,7 +127,7 @@ impl Failure {
     }
 
     /// The runtime has kept the user's code from running or finishing. A retry can succeed.
-    pub(super) fn of_runtime(cause: FailureCause, reason: &'static str) -> Self {
+    pub(super) fn of_runtime(cause: FailureCode, reason: &'static str) -> Self {
         Self {
             cause,
             ..Self::of_handler(&HandlerError::transient(reason))
@@ -137,11 +136,11 @@ impl Failure {
 
     /// The handler was not called, because a retry could not change the result.
     pub(super) fn refused(reason: impl Into<String>) -> Self {
-        Self::refused_as(FailureCause::Runtime, reason)
+        Self::refused_as(FailureCode::Runtime, reason)
     }
 
     /// Like [`refused`](Self::refused), with a cause by which other code decides.
-    pub(super) fn refused_as(cause: FailureCause, reason: impl Into<String>) -> Self {
+    pub(super) fn refused_as(cause: FailureCode, reason: impl Into<String>) -> Self {
         Self {
             cause,
             raises_event: false,
@@ -153,10 +152,10 @@ impl Failure {
     pub(super) fn without_handler(metadata: &Metadata) -> Self {
         match is_undecoded(metadata) {
             true => Self::refused_as(
-                FailureCause::InvalidMessage,
+                FailureCode::InvalidMessage,
                 format!("{UNDECODABLE}; ask the sender to publish it again, and discard it"),
             ),
-            false => Self::refused_as(FailureCause::NoHandler, describe_unhandled(metadata)),
+            false => Self::refused_as(FailureCode::NoHandler, describe_unhandled(metadata)),
         }
     }
 
@@ -167,10 +166,10 @@ impl Failure {
              and requeue it",
             metadata.event_type
         );
-        Self::refused_as(FailureCause::Ended, reason)
+        Self::refused_as(FailureCode::Ended, reason)
     }
 
-    fn new(kind: FailureKind, cause: FailureCause, error: &(dyn StdError + 'static)) -> Self {
+    fn new(kind: FailureKind, cause: FailureCode, error: &(dyn StdError + 'static)) -> Self {
         Self {
             kind,
             cause,
@@ -199,7 +198,7 @@ impl Failure {
     /// after other failures and after too many conflicts. `conflicts` is the number of earlier conflicts.
     pub(super) fn conflict_delay(&self, conflicts: &mut u32) -> Option<Duration> {
         let limit = match self.cause {
-            FailureCause::LostRace => IMMEDIATE_RETRIES,
+            FailureCode::LostRace => IMMEDIATE_RETRIES,
             _ => CONFLICT_RETRIES,
         };
         if !self.cause.is_conflict() || *conflicts >= limit {
@@ -229,8 +228,8 @@ impl From<Error> for Failure {
             _ => error.failure_kind(),
         };
         let cause = match is_version_conflict(&error) {
-            true => FailureCause::Conflict,
-            false => FailureCause::Runtime,
+            true => FailureCode::Conflict,
+            false => FailureCode::Runtime,
         };
         Self::new(kind, cause, &error)
     }
@@ -279,11 +278,11 @@ mod tests {
             operation: "loading an aggregate",
             source: sqlx::Error::PoolTimedOut,
         };
-        assert_eq!(Failure::from(timeout()).cause, FailureCause::Runtime);
+        assert_eq!(Failure::from(timeout()).cause, FailureCode::Runtime);
         // The caller finds out which database has failed.
         assert!(Failure::of_handler(&HandlerError::transient(timeout())).is_of_database);
         let failure = Failure::of_handler(&HandlerError::permanent("no such mailbox"));
-        assert_eq!(failure.cause, FailureCause::Handler);
+        assert_eq!(failure.cause, FailureCode::Handler);
     }
 
     #[test]

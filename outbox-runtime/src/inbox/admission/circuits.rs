@@ -14,9 +14,10 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use crate::handler::FailureKind;
-use crate::inbox::failure::{Failure, FailureCause};
+use crate::inbox::failure::Failure;
 use crate::policy::backoff::Backoff;
 use crate::policy::circuit_breaker::{CallKind, Circuit, CircuitBreaker, Outcome};
+use crate::store::FailureCode;
 
 /// The number of failed aggregates that opens a circuit.
 const THRESHOLD: usize = 5;
@@ -142,7 +143,7 @@ impl Circuits {
         first_of: Option<String>,
         now: Instant,
     ) -> bool {
-        if failure.cause != FailureCause::Handler || failure.kind == FailureKind::Permanent {
+        if failure.cause != FailureCode::Handler || failure.kind == FailureKind::Permanent {
             return false;
         }
         // The probe of one circuit can fail in another.

@@ -26,11 +26,11 @@ use crate::domain::MessageId;
 use crate::error::error_text;
 use crate::health::Problems;
 use crate::inbox::context::Context;
-use crate::inbox::failure::{Failure, FailureCause};
+use crate::inbox::failure::Failure;
 use crate::inbox::limits::count_down;
 use crate::inbox::running::is_listed;
 use crate::lock::lock;
-use crate::store::{AttemptStep, EarlierRow, Error, Receipt};
+use crate::store::{AttemptStep, EarlierRow, Error, FailureCode, Receipt};
 
 /// The number of runs as a suspect that a message must fail to survive, to become a dead letter.
 pub(super) const MAX_RUNS: i32 = 3;
@@ -89,7 +89,7 @@ impl RunGuard {
 /// The failure of a message that crashes the process.
 pub(super) fn crashed(guard: Option<&RunGuard>) -> Failure {
     Failure {
-        cause: FailureCause::Crash,
+        cause: FailureCode::Crash,
         // Building the event can crash too, so it is tried once.
         raises_event: guard.is_some_and(|guard| guard.runs() == MAX_RUNS + 1),
         ..Failure::refused(format!(

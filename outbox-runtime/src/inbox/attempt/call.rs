@@ -19,12 +19,12 @@ use crate::fault::{self, Point};
 use crate::handler::HandlerError;
 use crate::inbox::context::{Context, with_tenant};
 use crate::inbox::effect::Effect;
-use crate::inbox::failure::{Failure, FailureCause};
+use crate::inbox::failure::Failure;
 #[cfg(feature = "sequences")]
 use crate::inbox::sequence;
 use crate::inbox::typed::{Arguments, Function, TypedWork};
 use crate::service::{LongRun, WriteTransaction, fault_point};
-use crate::store::Error;
+use crate::store::{Error, FailureCode};
 use crate::unit_of_work::{
     CommitProgress, GroupCall, Notes, PendingCommits, WrittenChanges, in_handler, scoped,
 };
@@ -166,11 +166,9 @@ impl HandlerCaller {
         let result = attempt.await;
         let notes = match result {
             // If the own connection still works, the error comes from a dependency, such as another database.
-            Err(mut failure)
-                if failure.cause == FailureCause::Handler && failure.is_of_database =>
-            {
+            Err(mut failure) if failure.cause == FailureCode::Handler && failure.is_of_database => {
                 if work.roll_back().await.is_err() {
-                    failure.cause = FailureCause::Runtime;
+                    failure.cause = FailureCode::Runtime;
                 }
                 return Err(failure);
             }

@@ -11,8 +11,9 @@ use crate::error::error_text;
 use crate::inbox::admission::Ticket;
 use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
-use crate::inbox::failure::{Failure, FailureCause};
+use crate::inbox::failure::Failure;
 use crate::inbox::incidents::RecentCommits;
+use crate::store::FailureCode;
 use crate::telemetry::metrics::HANDLE_DELAY;
 use crate::telemetry::spans;
 use crate::unit_of_work::Footprint;
@@ -114,7 +115,7 @@ impl<'a> Attempt<'a> {
         let is_expected = failure.cause.is_conflict()
             || matches!(
                 failure.cause,
-                FailureCause::RunsElsewhere | FailureCause::Replay
+                FailureCode::RunsElsewhere | FailureCode::Replay
             );
         if !is_expected {
             let (id, event) = (metadata.message_id, &metadata.event_type);
@@ -143,7 +144,7 @@ impl<'a> Attempt<'a> {
         );
         // These don't occur again when the messages are handled alone.
         if let Some(handler) = all.first().map(|one| one.item.handler).filter(|handler| {
-            handler.registration.is_grouped && failure.cause != FailureCause::Handler
+            handler.registration.is_grouped && failure.cause != FailureCode::Handler
         }) {
             let text = format!(
                 "a batch of consumer {} was rolled back: {reason}",

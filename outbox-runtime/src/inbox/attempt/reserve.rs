@@ -14,13 +14,13 @@ use tokio::time::{Instant, sleep};
 
 use crate::domain::{Content, Message};
 use crate::inbox::context::Context;
-use crate::inbox::failure::{Failure, FailureCause};
+use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::{KeyedMessage, find_conflict, key_of_parked};
 use crate::inbox::running::is_listed;
 use crate::inbox::sharing::{HeldKey, KeysInUse};
 use crate::service::WriteTransaction;
-use crate::store::{Cause, Error, Reservation, ReserveResult, TakenMessage};
+use crate::store::{Cause, Error, FailureCode, Reservation, ReserveResult, TakenMessage};
 
 /// The number of deadlocks of a reservation that do not count as a failed attempt.
 const MAX_DEADLOCKS: u32 = 5;
@@ -177,7 +177,7 @@ pub(super) async fn reserve<'a>(
             let has_waited = may_have_waited(&error);
             let mut failure = Failure::from(error);
             if has_waited && Box::pin(is_running(context, items)).await {
-                failure.cause = FailureCause::RunsElsewhere;
+                failure.cause = FailureCode::RunsElsewhere;
             }
             return Err(failure);
         }

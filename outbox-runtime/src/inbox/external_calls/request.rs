@@ -19,11 +19,11 @@ use crate::handler::{
 };
 use crate::inbox::admission::Ticket;
 use crate::inbox::context::Context;
-use crate::inbox::failure::{Failure, FailureCause};
+use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
 use crate::service::LongRun;
-use crate::store::{CallRow, CallState, Error, TakenMessage};
+use crate::store::{CallRow, CallState, Error, FailureCode, TakenMessage};
 use crate::telemetry::metrics::CALL_DURATION;
 use crate::telemetry::spans;
 
@@ -221,7 +221,7 @@ impl FailedRequest {
     fn lost_claim() -> Self {
         let reason = "it was cancelled, because its claim could not be renewed, and another instance may repeat it";
         Self {
-            failure: Failure::of_runtime(FailureCause::Runtime, reason),
+            failure: Failure::of_runtime(FailureCode::Runtime, reason),
             may_be_sent: true,
         }
     }

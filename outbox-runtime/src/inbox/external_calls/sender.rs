@@ -6,8 +6,8 @@
 
 use super::request::PendingCall;
 use super::steps::ExternalCalls;
-use crate::inbox::failure::{Failure, FailureCause};
-use crate::store::{CallRow, CallState, KeyOwner, Session, SqlResult, first_call_key};
+use crate::inbox::failure::Failure;
+use crate::store::{CallRow, CallState, FailureCode, KeyOwner, Session, SqlResult, first_call_key};
 
 const BEHIND_FIRST: &str = "it waits for the external call of the event that had its key first";
 
@@ -52,7 +52,7 @@ impl ExternalCalls {
             None if owner.has_content(content.as_ref()) => Ok(row),
             // With `shared_key`, it is a duplicate as soon as the handler of the first event has stored the key.
             None if sender.is_discarded => Err(keyed.other_event(&owner)),
-            None => Err(Failure::of_runtime(FailureCause::BehindFirst, BEHIND_FIRST)),
+            None => Err(Failure::of_runtime(FailureCode::BehindFirst, BEHIND_FIRST)),
         })
     }
 }

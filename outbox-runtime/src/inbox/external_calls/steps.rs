@@ -31,12 +31,12 @@ use crate::handler::{HandlerError, Lookup, OnUnknown};
 use crate::inbox::admission::{RunGuard, Ticket, Work};
 use crate::inbox::attempt::Attempts;
 use crate::inbox::context::Context;
-use crate::inbox::failure::{Failure, FailureCause};
+use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::{KeyedMessage, key_of_parked};
 use crate::inbox::prechecks::Verdict;
 use crate::service::WriteTransaction;
-use crate::store::{DueLane, Error, NewAnswer, ParkReason, TakenMessage};
+use crate::store::{DueLane, Error, FailureCode, NewAnswer, ParkReason, TakenMessage};
 use crate::unit_of_work::retry;
 
 const WAITS: &str =
@@ -195,7 +195,7 @@ impl ExternalCalls {
                 return Sent::Failed;
             }
             Ok(Some(guard)) => Ok(guard),
-            Ok(None) => Err(Failure::of_runtime(FailureCause::AfterSuspects, WAITS)),
+            Ok(None) => Err(Failure::of_runtime(FailureCode::AfterSuspects, WAITS)),
             Err(error) => Err(error.into()),
         };
         let ended = CancellationToken::new();

@@ -7,10 +7,10 @@ use std::time::Duration;
 
 use crate::domain::Metadata;
 use crate::handler::FailureKind;
-use crate::inbox::failure::{Failure, FailureCause};
+use crate::inbox::failure::Failure;
 use crate::policy::backoff::Backoff;
 use crate::policy::retry::RetryPolicy;
-use crate::store::{ParkedFailure, TakenMessage, own_lane};
+use crate::store::{FailureCode, ParkedFailure, TakenMessage, own_lane};
 
 /// The failed attempts of one consumer with a delivered message.
 #[derive(Debug, Clone, Copy, Default)]
@@ -77,9 +77,9 @@ pub(super) fn verdict(
     let failing_for = taken.map_or(Duration::ZERO, |taken| taken.failing_for);
     let retry_after = match failure.cause {
         cause if cause.leaves_lane() => None,
-        FailureCause::Crash => None,
-        FailureCause::AfterSuspects => Some(SUSPECT_DELAY),
-        FailureCause::BehindFirst => Some(backoff.delay(attempt)),
+        FailureCode::Crash => None,
+        FailureCode::AfterSuspects => Some(SUSPECT_DELAY),
+        FailureCode::BehindFirst => Some(backoff.delay(attempt)),
         _ => policy.retry_after(is_permanent, attempt, failing_for, backoff),
     };
     let was_tried = taken.is_some_and(|taken| taken.failed_release.is_some());
@@ -103,7 +103,7 @@ pub(super) fn needs_own_lane(
 ) -> bool {
     let is_blocking = metadata.republished_for().is_none() && policy.waits_behind_dead();
     // The messages of a replay keep their order until the operator's decision.
-    let is_blocking = is_blocking || parked.code == FailureCause::Replay;
+    let is_blocking = is_blocking || parked.code == FailureCode::Replay;
     parked.code.leaves_lane() || (parked.retry_after.is_none() && !is_blocking)
 }
 
@@ -166,7 +166,7 @@ mod tests {
     #[test]
     fn a_version_conflict_is_repeated_and_another_failure_is_parked() {
         let conflict = Failure {
-            cause: FailureCause::Conflict,
+            cause: FailureCode::Conflict,
             ..transient()
         };
         let mut earlier = EarlierAttempts::default();
@@ -183,7 +183,7 @@ mod tests {
 
     #[test]
     fn a_call_that_waits_for_other_suspects_does_not_become_a_dead_letter() {
-        let waits = Failure::of_runtime(FailureCause::AfterSuspects, "waits");
+        let waits = Failure::of_runtime(FailureCode::AfterSuspects, "waits");
         let verdict = decide(&waits, Some(&taken(5, None)));
         assert_eq!(verdict, Verdict::RetryAfter(SUSPECT_DELAY));
     }
@@ -226,7 +226,7 @@ mod tests {
     #[test]
     fn a_crash_is_dead_whatever_the_policy() {
         let crash = Failure {
-            cause: FailureCause::Crash,
+            cause: FailureCode::Crash,
             ..transient()
         };
         assert_eq!(decide(&crash, None), Verdict::Dead);
@@ -252,7 +252,7 @@ mod tests {
         assert!(moves(&republished("shop", "mail").metadata, &transient()));
         assert!(moves(&metadata, &Failure::ended("mail", &metadata)));
         let early = Failure {
-            cause: FailureCause::Early,
+            cause: FailureCode::Early,
             ..transient()
         };
         assert!(!moves(&republished("shop", "mail").metadata, &early));

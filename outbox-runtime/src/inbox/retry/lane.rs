@@ -16,10 +16,10 @@ use crate::inbox::admission::{DEFERRAL, Probe, Ticket, Work};
 use crate::inbox::attempt::{Attempts, Item};
 use crate::inbox::context::Context;
 use crate::inbox::external_calls::{ExternalCalls, PendingCall, REMOVING, Sent};
-use crate::inbox::failure::{Failure, FailureCause, is_undecoded};
+use crate::inbox::failure::{Failure, is_undecoded};
 use crate::inbox::parking::StoredFailure;
 use crate::service::WriteTransaction;
-use crate::store::{DueLane, Error, Signal, TakeResult, TakenMessage};
+use crate::store::{DueLane, Error, FailureCode, Signal, TakeResult, TakenMessage};
 
 /// Delay before the retry of a lane that another instance is handling.
 const BUSY_DELAY: Duration = Duration::from_millis(200);
@@ -197,7 +197,7 @@ impl LaneRetries {
                     let items = &mut [Item::parked(handler, &lane.lane, taken, None)];
                     match self.attempts.run(ticket, items, Some(transaction)).await {
                         Ok(()) => return Ok(Next::Continue),
-                        Err(failure) if failure.cause == FailureCause::RunsElsewhere => {
+                        Err(failure) if failure.cause == FailureCode::RunsElsewhere => {
                             return Ok(Next::Busy);
                         }
                         Err(failure) => failure,

@@ -17,13 +17,15 @@ use time::OffsetDateTime;
 use self::rules::{Obstacle, Position, has_expired};
 use super::context::Context;
 use super::effect::Effect;
-use super::failure::{EarlyMessage, Failure, FailureCause};
+use super::failure::{EarlyMessage, Failure};
 use super::handlers::Handler;
 use super::keys::KeyedMessage;
 use crate::domain::Message;
 use crate::handler::{FailureKind, SequenceRule};
 use crate::service::WriteTransaction;
-use crate::store::{Driver, Error, MessageToPark, ParkResult, ParkedFailure, Session, StreamKey};
+use crate::store::{
+    Driver, Error, FailureCode, MessageToPark, ParkResult, ParkedFailure, Session, StreamKey,
+};
 use crate::unit_of_work::WrittenChanges;
 
 const CHECKING: &str = "checking the sequence of a message";
@@ -104,12 +106,12 @@ async fn take_number(
     let reason = obstacle.describe(number);
     match obstacle {
         Obstacle::Late { .. } if rule.skips_late => Ok(Number::Refused(Effect::Late)),
-        Obstacle::Late { .. } => Err(Failure::refused_as(FailureCause::Ended, reason)),
+        Obstacle::Late { .. } => Err(Failure::refused_as(FailureCode::Ended, reason)),
         // The later events of the aggregate wait. Otherwise, they would take effect before this one is requeued.
         Obstacle::Restarted { .. } | Obstacle::OtherCounter => Err(Failure::refused(reason)),
         Obstacle::Early { .. } if parked_in == Some(&key.lane(number)) => Err(Failure {
             kind: FailureKind::Transient,
-            cause: FailureCause::Early,
+            cause: FailureCode::Early,
             early: Some(Box::new(EarlyMessage {
                 stream: position.stream,
                 number,
@@ -142,7 +144,7 @@ async fn park_early(
     let failure = ParkedFailure {
         // Only a retry makes it a dead letter, and counts that.
         retry_after: Some(delay.unwrap_or_default()),
-        ..ParkedFailure::dead(FailureCause::Early, cause)
+        ..ParkedFailure::dead(FailureCode::Early, cause)
     };
     let lane = key.lane(number);
     let to_park = MessageToPark {

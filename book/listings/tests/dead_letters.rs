@@ -324,8 +324,8 @@ async fn only_a_payment_without_an_effect_cancels_its_order() -> TestResult {
     };
     let place = |order_id, cents| envelope(OrderPlaced { order_id, cents });
 
-    // The key of the failed message counts as handled, so the second try of order 1 charges nothing.
-    for (order_id, cents) in [(1, 0), (2, 500), (2, 500), (1, 700)] {
+    // The key of the failed message counts as handled, so its duplicate raises no second event.
+    for (order_id, cents) in [(1, 0), (2, 500), (2, 500), (1, 0)] {
         app.deliver(&place(order_id, cents)).await?;
         app.handle_all().await?;
     }

@@ -65,6 +65,7 @@ const fn altered_tables(version: i64) -> &'static [&'static str] {
             "outbox_parked_attempt",
             "inbox_message",
             "inbox_call",
+            "inbox_consumer",
             "outbox_recurring",
         ],
         _ => &[],

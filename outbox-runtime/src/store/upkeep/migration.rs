@@ -143,13 +143,12 @@ pub(crate) fn missing_migrations<DB: MigrationStore>(
 
 /// Adds the schema and the prefix to the SQL of a migration.
 pub(super) fn render_migration<DB: Dialect>(names: &Names, sql: &str) -> String {
-    // A statement in a string, which rendering does not change, has the name of its table in braces.
+    // A statement in a string, which rendering does not change, has the name of its table in braces. The spaces tell it
+    // from an array of PostgreSQL.
     let mut sql = names.render_quoted(DB::QUOTE, sql);
-    if sql.contains("{outbox_") || sql.contains("{inbox_") {
-        for name in OBJECTS {
-            let table = names.qualified_quoted(DB::QUOTE, name);
-            sql = sql.replace(&format!("{{{name}}}"), &table);
-        }
+    for name in OBJECTS {
+        let table = names.qualified_quoted(DB::QUOTE, name);
+        sql = sql.replace(&format!(" {{{name}}} "), &format!(" {table} "));
     }
     sql
 }

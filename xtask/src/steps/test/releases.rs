@@ -56,6 +56,11 @@ const UPGRADE_STEPS: &[[&str; 3]] = &[
         r#""sqlx-sqlite""#,
     ],
     [
+        "book/listings/tests/dead_letters.rs",
+        "final_failure = payment_failed",
+        "final_failure = payment_failed, shared_key",
+    ],
+    [
         "book/listings/tests/choosing_keys.rs",
         r#"consumer = "shared","#,
         r#"consumer = "shared", shared_key,"#,

@@ -73,7 +73,7 @@ pub async fn put<DB: Backend>(outbox: &Outbox<DB>, customer: &str, cron: Cron) {
     uow.commit().await.unwrap();
 }
 
-pub fn reported<DB: Backend>(app: &TestApp<DB>, customer: &str) -> Vec<OffsetDateTime> {
+fn reported<DB: Backend>(app: &TestApp<DB>, customer: &str) -> Vec<OffsetDateTime> {
     let all = app.published::<Reported>().unwrap().into_iter();
     let own = all.filter(|event| event.customer == customer);
     own.map(|event| OffsetDateTime::from_unix_timestamp(event.second).unwrap())

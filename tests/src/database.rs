@@ -100,6 +100,12 @@ impl<DB: TestDatabase> Fixture<DB> {
         .await;
     }
 
+    /// Lets the next new consumer start at the present. A test's program contains all handlers, so each would otherwise get
+    /// the events that the test has raised without an app.
+    pub async fn forget_unannounced(&self) {
+        self.run_sql("DELETE FROM outbox_unannounced").await;
+    }
+
     /// Makes all scheduled retries due.
     pub async fn make_due(&self) {
         let long_ago = match DB::NAME {

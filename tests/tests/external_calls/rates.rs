@@ -300,6 +300,7 @@ async fn an_unknown_result_goes_first_only_if_its_key_would_expire<DB: TestDatab
             .await
             .unwrap();
         fixture.run_sql("DELETE FROM inbox_rate_turn").await;
+        fixture.forget_unannounced().await;
     }
 }
 
@@ -353,6 +354,7 @@ async fn operators_see_a_queue_and_release_it_without_its_limit<DB: TestDatabase
              UPDATE outbox_parked_message SET consumer = 'repeat'",
         )
         .await;
+    fixture.forget_unannounced().await;
     let _new = instance_of(&fixture, "repeat", &provider).await;
     assert_eq!(fixture.requeue(ParkedFilter::new().parked()).await, 3);
     fixture.wait_for(HANDLED, 4).await;

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use uuid::Uuid;
 
+use crate::domain::Content;
 use crate::store::driver::millis::from_millis;
 use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::{AwaitedMessage, ParkReason, Session, SqlResult, Store, Value, unless_denied};
@@ -48,8 +49,36 @@ impl Store {
         jobs: &[(&str, &AwaitedMessage)],
     ) -> SqlResult<Vec<JobRow>> {
         let query = self.sql.job_states.query().uncached();
-        let jobs = self.awaited_rows(connection, jobs).await?;
+        let owners = self.owners_of_jobs(connection, jobs).await?;
+        let keys = jobs.iter().map(|&(consumer, job)| {
+            let stored = |key: &&str| owners.get(&(consumer, (*key).to_owned()));
+            let is_duplicate =
+                |key: &&str| stored(key).is_some_and(|one| job.duplicates(one.as_ref()));
+            job.key()
+                .filter(|key| job.content.is_none() || is_duplicate(key))
+        });
+        let jobs = AwaitedMessage::rows(jobs, keys);
         query.bind(jobs).all(connection).await
+    }
+
+    /// The stored contents under the keys of those jobs that have a content, by consumer and key.
+    async fn owners_of_jobs<'a>(
+        &self,
+        connection: &mut dyn Session,
+        jobs: &[(&'a str, &AwaitedMessage)],
+    ) -> SqlResult<BTreeMap<(&'a str, String), Option<Content>>> {
+        let (mut keys, mut owners) = (BTreeMap::<_, Vec<_>>::new(), BTreeMap::new());
+        for &(consumer, job) in jobs.iter().filter(|one| one.1.content.is_some()) {
+            keys.entry(consumer)
+                .or_default()
+                .extend(job.key().map(str::to_owned));
+        }
+        for (consumer, keys) in keys {
+            for owner in self.key_owners(connection, consumer, &keys).await? {
+                owners.insert((consumer, owner.key), owner.content);
+            }
+        }
+        Ok(owners)
     }
 
     /// Those of the events that wait in the outbox, each with the time until it is due if it is scheduled.

@@ -1,7 +1,5 @@
 //! Reads whether consumers have finished with messages.
 
-use std::collections::BTreeMap;
-
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
@@ -38,67 +36,47 @@ pub(crate) struct AwaitedMessage {
 
 impl AwaitedMessage {
     /// A deserialized key with NUL would fail the statement for all messages.
-    fn key(&self) -> Option<&str> {
+    pub(super) fn key(&self) -> Option<&str> {
         self.key.as_deref().filter(|key| !key.contains('\0'))
     }
 
-    /// If its content counts: its key, and the one that it gets if another event has that.
-    fn keys(&self) -> impl Iterator<Item = String> {
-        let both = self.key().zip(self.content.as_ref()).into_iter();
-        both.flat_map(|(key, content)| [key.to_owned(), content.own_key(key)])
+    /// Whether it is a duplicate if its key is stored with this content.
+    pub(super) fn duplicates(&self, stored: Option<&Content>) -> bool {
+        let both = self.content.as_ref().zip(stored);
+        both.is_none_or(|(own, stored)| !own.differs_from(stored))
+    }
+
+    /// The argument of a statement, from pairs of a consumer's stored name and a message, and a key for each.
+    pub(super) fn rows<'a>(
+        messages: &[(&'a str, &Self)],
+        keys: impl Iterator<Item = Option<&'a str>>,
+    ) -> Value<'a> {
+        let ids = messages.iter().map(|one| one.1.id).collect();
+        Value::Rows(vec![
+            ("consumer", Value::texts(messages.iter().map(|one| one.0))),
+            ("id", Value::Uuids(ids)),
+            ("key", Value::texts(keys)),
+        ])
     }
 }
 
 impl Store {
-    /// The argument of a statement, from pairs of a consumer's stored name and a message. A message with a content is replaced
-    /// by the handled one that it duplicates, which takes one statement for each consumer.
-    pub(super) async fn awaited_rows<'a>(
-        &self,
-        connection: &mut dyn Session,
-        messages: &[(&'a str, &'a AwaitedMessage)],
-    ) -> SqlResult<Value<'a>> {
-        let mut compared = BTreeMap::<_, Vec<_>>::new();
-        for (consumer, message) in messages.iter().filter(|one| one.1.content.is_some()) {
-            compared
-                .entry(*consumer)
-                .or_default()
-                .extend(message.keys());
-        }
-        let mut owners = BTreeMap::new();
-        for (consumer, keys) in compared {
-            let found = self.key_owners(connection, consumer, &keys).await?;
-            owners.extend(
-                found
-                    .into_iter()
-                    .map(|one| ((consumer, one.key.clone()), one)),
-            );
-        }
-        let ids = messages.iter().map(|&(consumer, message)| {
-            let mut found = message
-                .keys()
-                .filter_map(|key| owners.get(&(consumer, key)));
-            let first = found.find(|owner| owner.has_content(message.content.as_ref()));
-            first.map_or(message.id, |owner| owner.message_id)
-        });
-        let keys = messages
-            .iter()
-            .map(|one| one.1.key().filter(|_| one.1.content.is_none()));
-        Ok(Value::Rows(vec![
-            ("consumer", Value::texts(messages.iter().map(|one| one.0))),
-            ("id", Value::Uuids(ids.collect())),
-            ("key", Value::texts(keys)),
-        ]))
-    }
-
-    /// Returns the outcome for each stored name of a consumer and message.
+    /// Returns the outcome for each stored name of a consumer and message, with one statement.
     pub(crate) async fn outcomes(
         &self,
         connection: &mut dyn Session,
         messages: &[(&str, &AwaitedMessage)],
     ) -> SqlResult<Vec<WaitOutcome>> {
+        let keys = messages.iter().map(|one| one.1.key());
         let query = self.sql.inbox_outcomes.query();
-        let query = query.bind(self.awaited_rows(connection, messages).await?);
-        let rows: Vec<(bool, bool)> = query.all(connection).await?;
+        let query = query.bind(AwaitedMessage::rows(messages, keys));
+        let found: Vec<(Option<String>, bool, bool)> = query.all(connection).await?;
+        let mut rows = Vec::with_capacity(found.len());
+        for ((content, is_handled, is_dead), (_, message)) in found.into_iter().zip(messages) {
+            let stored = content.map(|text| (!text.is_empty()).then_some(Content(text)));
+            let is_duplicate = stored.is_some_and(|stored| message.duplicates(stored.as_ref()));
+            rows.push((is_handled || is_duplicate, is_dead));
+        }
         let rows = rows
             .into_iter()
             .zip(messages.iter().map(|(name, one)| (*name, one.id)));

@@ -179,6 +179,8 @@ async fn a_handler_is_not_late_within_the_timeout_that_it_has_set<DB: TestDataba
     fixture.wait_for(HANDLED, 2).await;
     app.shutdown().await.unwrap();
 
+    fixture.forget_unannounced().await;
+
     // The default timeout says nothing about how long a handler should take.
     fixture
         .outbox

@@ -1,14 +1,12 @@
 -- $1 messages: the stored name of a consumer, a message id, and a key that makes the message a duplicate, or NULL.
--- Returns for each, in order, whether it was handled, and whether it is dead, behind a dead letter or discarded.
+-- Returns for each, in order, the content of its key, which is empty if that has none, whether it was handled itself, and
+-- whether it is dead, behind a dead letter or discarded.
 
 -- on postgres
 -- Unlike EXISTS, these subqueries can't become a scan of the whole table.
 SELECT
-    coalesce(
-        (SELECT true FROM inbox_message WHERE consumer = given.consumer AND idempotency_key = given.key),
-        (SELECT true FROM inbox_message WHERE message_id = given.id AND consumer || '' = given.consumer LIMIT 1),
-        false
-    ),
+    (SELECT coalesce(content, '') FROM inbox_message WHERE consumer = given.consumer AND idempotency_key = given.key),
+    (SELECT true FROM inbox_message WHERE message_id = given.id AND consumer || '' = given.consumer LIMIT 1) IS NOT NULL,
     (
         SELECT true FROM outbox_parked_message AS parked
         WHERE parked.message_id = given.id AND parked.consumer || '' IN (given.consumer, '@relay', '')
@@ -23,8 +21,8 @@ ORDER BY given.place
 
 -- on sqlite
 SELECT
-    EXISTS (SELECT 1 FROM inbox_message WHERE consumer = given.consumer AND idempotency_key = given.key)
-        OR EXISTS (SELECT 1 FROM inbox_message WHERE message_id = given.id AND consumer || '' = given.consumer),
+    (SELECT coalesce(content, '') FROM inbox_message WHERE consumer = given.consumer AND idempotency_key = given.key),
+    EXISTS (SELECT 1 FROM inbox_message WHERE message_id = given.id AND consumer || '' = given.consumer),
     EXISTS (
         SELECT 1 FROM outbox_parked_message AS parked
         WHERE parked.message_id = given.id AND parked.consumer || '' IN (given.consumer, '@relay', '')
@@ -40,12 +38,10 @@ ORDER BY given.place
 
 -- on mysql
 SELECT
-    coalesce(
-        (SELECT 1 FROM inbox_message WHERE consumer = given.consumer AND idempotency_key = given.key),
-        (
-            SELECT 1 FROM inbox_message FORCE INDEX (inbox_message_id)
-            WHERE message_id = unhex(given.id) AND consumer = given.consumer LIMIT 1
-        )
+    (SELECT coalesce(content, '') FROM inbox_message WHERE consumer = given.consumer AND idempotency_key = given.key),
+    (
+        SELECT 1 FROM inbox_message FORCE INDEX (inbox_message_id)
+        WHERE message_id = unhex(given.id) AND consumer = given.consumer LIMIT 1
     ) IS NOT NULL,
     (
         SELECT 1 FROM outbox_parked_message AS parked FORCE INDEX (outbox_parked_message_id)

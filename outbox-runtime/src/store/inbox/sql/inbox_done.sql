@@ -9,9 +9,9 @@ SELECT
         (
             SELECT message_id FROM outbox_parked_message -- only postgres, sqlite
             SELECT message_id FROM outbox_parked_message FORCE INDEX (outbox_parked_message_id) -- only mysql
-            WHERE message_id = $3 AND lane IS NULL
-                AND consumer || '' IN ($1, '', '@relay') -- only postgres, sqlite
-                AND consumer IN (?1, '', '@relay') -- only mysql
+            WHERE message_id = $3
+                AND lane || '' IS NULL AND consumer || '' IN ($1, '', '@relay') -- only postgres, sqlite
+                AND lane IS NULL AND consumer IN (?1, '', '@relay') -- only mysql
                 AND ($4::text IS NULL OR strpos(headers, $4) > 0) -- only postgres
                 AND (?4 IS NULL OR instr(headers, ?4) > 0) -- only sqlite, mysql
             LIMIT 1

@@ -6,7 +6,7 @@ SELECT ARRAY(
         AND (SELECT true FROM inbox_cancellation WHERE message_id = m.id AND consumer = m.consumer) IS NULL
         AND (
             SELECT true FROM outbox_parked_message
-            WHERE message_id = m.id AND lane IS NULL AND consumer || '' IN (m.consumer, '', '@relay')
+            WHERE message_id = m.id AND lane || '' IS NULL AND consumer || '' IN (m.consumer, '', '@relay')
             LIMIT 1
         ) IS NULL
     FROM unnest((SELECT $1::text[]), (SELECT $2::text[]), (SELECT $3::text[]), (SELECT $4::uuid[]))

@@ -6,7 +6,7 @@ WHERE NOT EXISTS (SELECT FROM outbox_parked_lane WHERE consumer = $1 AND lane = 
     AND NOT EXISTS (SELECT FROM inbox_cancellation WHERE message_id = $3 AND consumer = $1)
     AND NOT EXISTS (
         SELECT FROM outbox_parked_message
-        WHERE message_id = $3 AND lane IS NULL AND consumer || '' IN ($1, '', '@relay')
+        WHERE message_id = $3 AND lane || '' IS NULL AND consumer || '' IN ($1, '', '@relay')
             AND ($6::text IS NULL OR strpos(headers, $6) > 0)
     )
 ON CONFLICT (consumer, idempotency_key) DO NOTHING

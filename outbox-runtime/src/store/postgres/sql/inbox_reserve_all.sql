@@ -4,12 +4,6 @@
 -- inserted keys, or NULL if all were inserted.
 WITH parked AS MATERIALIZED (
     SELECT lane FROM outbox_parked_lane WHERE consumer = $1 AND lane = ANY ((SELECT $5::text[])::text[])
-), given_up AS MATERIALIZED (
-    SELECT message_id, NULL AS headers, true AS is_cancelled FROM inbox_cancellation
-    WHERE message_id = ANY ((SELECT $3::uuid[])::uuid[]) AND consumer = $1
-    UNION ALL
-    SELECT message_id, headers, false FROM outbox_parked_message
-    WHERE message_id = ANY ((SELECT $3::uuid[])::uuid[]) AND lane IS NULL AND consumer || '' IN ($1, '', '@relay')
 ), reserved AS (
     INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type, content)
     SELECT $1, idempotency_key, message_id, event_type, content
@@ -18,12 +12,14 @@ WITH parked AS MATERIALIZED (
             unnest($7::text[])
     ) AS reservation (idempotency_key, message_id, event_type, lane, run, content)
     WHERE (lane IS NULL OR lane <> ALL (ARRAY(SELECT lane FROM parked)))
-        AND NOT EXISTS (
-            SELECT FROM given_up
-            WHERE message_id = reservation.message_id AND (is_cancelled OR run IS NULL OR strpos(headers, run) > 0)
-            -- A join could change the order.
-            OFFSET 0
-        )
+        -- Unlike EXISTS, these subqueries can't become a scan of the whole table, and keep the order.
+        AND (SELECT true FROM inbox_cancellation WHERE message_id = reservation.message_id AND consumer = $1) IS NULL
+        AND (
+            SELECT true FROM outbox_parked_message
+            WHERE message_id = reservation.message_id AND lane || '' IS NULL AND consumer || '' IN ($1, '', '@relay')
+                AND (run IS NULL OR strpos(headers, run) > 0)
+            LIMIT 1
+        ) IS NULL
     ON CONFLICT (consumer, idempotency_key) DO NOTHING
     RETURNING idempotency_key
 )

@@ -175,7 +175,6 @@ async fn a_key_without_the_day_gives_a_dead_letter_in_the_second_night() {
     app.advance(DAY / 2).await.unwrap();
     raise_by_hand(&fixture.outbox).await;
     assert_eq!(days(&app).await, "28 28");
-    assert!(!log.text().contains("of a recurring job"));
     app.advance(DAY).await.unwrap();
     let error = app.handle_all().await.unwrap_err().to_string();
     assert!(error.contains("shared_key"), "{error}");

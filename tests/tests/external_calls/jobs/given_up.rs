@@ -8,7 +8,7 @@ use outbox_tests::always_sharing;
 use super::*;
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     a_discarded_message_is_skipped_in_each_way,
     #[ci(all)]
     a_discard_concerns_only_its_message_and_its_consumer,

@@ -107,7 +107,7 @@ impl<'a> KeyedMessage<'a> {
             error_text::cause(&owner.event_type, None),
         );
         let reason = format!(
-            "{REUSED_KEY}has the same key, but other content: {first} {} was first, and this is {} {}; requeue it if it \
+            "{REUSED_KEY}has the same key, but other content: {first} {} has it, and this is {} {}; requeue it if it \
              needs an effect of its own, or discard it; then change the handler's `key`, or add `shared_key` if only the \
              first event counts",
             owner.message_id, own.event_type, own.message_id

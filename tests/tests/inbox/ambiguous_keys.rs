@@ -206,9 +206,8 @@ async fn an_event_under_the_key_of_another_type_is_a_dead_letter<DB: TestDatabas
     fixture: Fixture<DB>,
 ) {
     assert_eq!(collide(&fixture, &["cash.twins"]).await, 3);
-    let both = format!(
-        "{PARKED} WHERE last_cause LIKE '%CashTaken % was first, and this is CashReturned %'"
-    );
+    let both =
+        format!("{PARKED} WHERE last_cause LIKE '%CashTaken % has it, and this is CashReturned %'");
     assert_eq!(fixture.number(&both).await, 3);
 }
 

@@ -140,7 +140,8 @@ pub trait InboxStore: Dialect {
 /// The inbox.
 impl Store {
     /// Returns the message for which a committed transaction has stored the key, and whether the next statement of this
-    /// transaction will see newer commits. A cancelled or discarded message gets its own id. Does not write or wait.
+    /// transaction will see newer commits. Without a key, a cancelled or discarded message gets its own id. Does not write
+    /// or wait.
     pub(crate) async fn handled_under(
         &self,
         connection: &mut dyn Session,

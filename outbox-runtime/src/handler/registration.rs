@@ -112,7 +112,8 @@ impl HandlerRegistration {
         })
     }
 
-    /// The fingerprint by which a message is told from another one with its key. `None` if the key alone decides.
+    /// The fingerprint to compare if another message has the same key. `None` if each message with that key is a
+    /// duplicate, as with `shared_key`.
     pub(crate) fn deciding_content(&self, message: &Message) -> Option<Content> {
         let template = self.template.filter(|key| !key.is_shared);
         template.map(|_| Content::of(message))

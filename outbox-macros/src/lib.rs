@@ -171,6 +171,7 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `discriminator(owner_type = "Order")` | The values that mark the rows of this field in a shared table. | none |
 /// | `position = "line"` | The column for the index in the `Vec`. It starts at 0, or with `first_position = 1` at 1. | none |
 /// | `order_by = "created_at"` | The column by which loaded children are sorted. | an entity's id |
+/// | `unordered` | Declares that the order of a list has no meaning. A `Vec` or a `VecDeque` needs this, `position` or `order_by`. | off |
 /// | `column = "tag"` | The column, if the children are plain values. | none |
 /// | `archive = "deleted_at"` | Removing a child sets this column to the current time. | rows are deleted |
 ///

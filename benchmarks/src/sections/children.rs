@@ -28,7 +28,7 @@ pub(super) struct QuantityChanged {
 pub(super) struct Cart {
     id: i64,
     owner: String,
-    #[aggregate(children = "cart_items")]
+    #[aggregate(children = "cart_items", unordered)]
     items: Vec<Item>,
     pub(super) root: AggregateRoot,
 }

@@ -13,7 +13,7 @@ pub(crate) struct Buyer {
     #[aggregate(sequence = "buyer_ids")]
     id: BuyerId,
     login: String,
-    #[aggregate(children = "payment_methods")]
+    #[aggregate(children = "payment_methods", unordered)]
     methods: Vec<PaymentMethod>,
     root: AggregateRoot,
 }

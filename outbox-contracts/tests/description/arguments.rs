@@ -68,7 +68,7 @@ const OTHERS: &[(&str, &str, &str)] = &[
         "crate require_event stored_copy unique",
         "they change only the code",
     ),
-    ("aggregate", "unordered", STARTUP),
+    ("aggregate", "unordered", "it turns off a check"),
     ("domain_event", "standalone", STARTUP),
     ("external_call", "without_handler", STARTUP),
     ("saga", "unordered without_methods", STARTUP),

@@ -125,7 +125,7 @@ macro_rules! notes {
 /// An order whose two fields share a table.
 macro_rules! shared {
     ($($field:ident = $kind:tt),*) => {
-        row!($(#[aggregate(children = "notes", column = "text", discriminator(kind = $kind))] $field: Vec<String>),*);
+        row!($(#[aggregate(children = "notes", column = "text", discriminator(kind = $kind), unordered)] $field: Vec<String>),*);
     };
 }
 
@@ -146,7 +146,7 @@ macro_rules! priced {
     ($($fields:tt)*) => {
         #[value_object] pub struct Money { cents: i64, note: Option<String> }
         #[value_object] pub enum Step { Done { $($fields)* }, Offered { #[value_object(embed)] price: Money }, Open }
-        row!(#[aggregate(children = "steps")] steps: Vec<Step>);
+        row!(#[aggregate(children = "steps", unordered)] steps: Vec<Step>);
     };
 }
 
@@ -351,13 +351,13 @@ releases! {
     address { address!(zip: Option<String>); }
     address_zip { address!(zip: String); }
     address_grown { address!(zip: Option<String>, street: String); }
-    notes { notes!(); }
+    notes { notes!(, unordered); }
     notes_one { row!(cents: i64, #[aggregate(children = "notes", column = "text")] notes: Option<String>); }
-    tasks { #[outbox_runtime::entity] pub struct Task { id: i64 } row!(#[aggregate(children = "tasks")] tasks: Vec<Task>); }
+    tasks { #[outbox_runtime::entity] pub struct Task { id: i64 } row!(#[aggregate(children = "tasks", unordered)] tasks: Vec<Task>); }
     tasks_by_id { #[outbox_runtime::entity] pub struct Task { id: i64 } row!(#[aggregate(children = "tasks")] tasks: std::collections::HashMap<i64, Task>); }
-    notes_archive { notes!(, archive = "deleted_at"); }
-    notes_parent { notes!(, parent = "owner_id"); }
-    notes_references { notes!(, references = "cents"); }
+    notes_archive { notes!(, archive = "deleted_at", unordered); }
+    notes_parent { notes!(, parent = "owner_id", unordered); }
+    notes_references { notes!(, references = "cents", unordered); }
     notes_position { notes!(, position = "line"); }
     notes_from_one { notes!(, position = "line", first_position = 1); }
     notes_sorted { notes!(, order_by = "text"); }

@@ -61,6 +61,7 @@ pub(super) const FIELD_SYNTAX: Syntax = Syntax {
         "position = \"position\"",
         "first_position = 1",
         "order_by = \"created_at\"",
+        "unordered",
         "archive = \"deleted_at\"",
     ],
     misplaced: &[

@@ -15,13 +15,14 @@ use super::{
 };
 
 /// The keys that need `children`.
-pub(crate) const CHILD_KEYS: [&str; 6] = [
+pub(crate) const CHILD_KEYS: [&str; 7] = [
     "discriminator",
     "parent",
     "references",
     "position",
     "first_position",
     "order_by",
+    "unordered",
 ];
 
 /// A list, a set, a map or an `Option` that is stored in its own table.
@@ -38,6 +39,7 @@ pub(crate) struct ChildField {
     /// The column, and the first position.
     pub(super) position: Option<(LitStr, i64)>,
     pub(super) order_by: Option<LitStr>,
+    pub(super) is_unordered: bool,
     pub(super) archive: Option<LitStr>,
 }
 
@@ -93,7 +95,7 @@ impl ChildField {
         match position {
             Some(_) => reject_keys(
                 arguments,
-                &["order_by"],
+                &["order_by", "unordered"],
                 "has no effect with `position`; remove one of them",
                 diagnostics,
             ),
@@ -105,6 +107,11 @@ impl ChildField {
             ),
             None => false,
         };
+        let order_by = column("order_by");
+        if order_by.is_some() && position.is_none() {
+            let reason = "has no effect with `order_by`; remove one of them";
+            reject_keys(arguments, &["unordered"], reason, diagnostics);
+        }
         Some(Self {
             field: field.ident.clone(),
             ty: field.field.ty.clone(),
@@ -116,7 +123,8 @@ impl ChildField {
             references,
             discriminators: Discriminator::read_all(arguments, diagnostics)?,
             position: position.map(|column| (column, first_position(arguments, diagnostics))),
-            order_by: column("order_by"),
+            order_by,
+            is_unordered: arguments.flag("unordered").is_some(),
         })
     }
 

@@ -99,9 +99,16 @@ impl ChildField {
                 #message
             );
         });
-        let check = match (&is_plain, &is_no_map) {
-            (None, None) => check,
-            _ => quote!(#list #is_plain #has_order #is_no_map true),
+        // Only rustc knows the collection behind an alias or a newtype.
+        let is_no_list = (is_no_map.is_none() && !self.is_unordered).then(|| quote_spanned! {span=>
+            ::core::assert!(
+                !::core::matches!(<__List as #runtime::Children>::COLLECTION, #runtime::Collection::List),
+                "a load does not keep the order of this list; after `children`, write `position = \"position\"` to store the order in that column, `order_by = \"...\"` to sort by a column, or `unordered` if the order has no meaning"
+            );
+        });
+        let check = match (&is_plain, &is_no_map, &is_no_list) {
+            (None, None, None) => check,
+            _ => quote!(#list #is_plain #has_order #is_no_map #is_no_list true),
         };
         declare_checked(owner, &self.field, ty, &check, runtime)
     }

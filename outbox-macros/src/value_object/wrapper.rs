@@ -101,7 +101,8 @@ pub(super) fn stub(item: &Item, error: Option<&TokenStream>, runtime: &RuntimePa
         impl #parameters #runtime::Children for #ident #arguments #bounds {
             type Child = #child;
 
-            const COLLECTION: #runtime::Collection = #runtime::Collection::List;
+            // No argument of a field is an error with this kind.
+            const COLLECTION: #runtime::Collection = #runtime::Collection::Optional;
 
             fn each_child(&self) -> impl ::core::iter::ExactSizeIterator<Item = &Self::Child> {
                 ::core::iter::empty()

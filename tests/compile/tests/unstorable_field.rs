@@ -25,7 +25,7 @@ use outbox_runtime::{__private::sqlx, entity, prelude::*};
 #[aggregate] pub struct Order { id: i64, value: IN_AGGREGATE,
     total: i64,
     #[aggregate(embed)] note: Option<Note>,
-    #[aggregate(children = "lines")] lines: Vec<Line>,
+    #[aggregate(children = "lines", unordered)] lines: Vec<Line>,
     root: AggregateRoot,
 }
 use std::primitive::{i64 as IN_VALUE_OBJECT, i64 as IN_ENTITY, i64 as IN_AGGREGATE};

@@ -52,7 +52,7 @@ struct Order {
     is_paid: bool,
     #[aggregate(json)]
     tags: Vec<String>,
-    #[aggregate(children = "line")]
+    #[aggregate(children = "line", unordered)]
     lines: Vec<Line>,
     root: AggregateRoot,
 }

@@ -69,7 +69,7 @@ pub struct Receipt {
     token: Uuid,
     issued_at: OffsetDateTime,
     note: Option<String>,
-    #[aggregate(children = "receipt_lines")]
+    #[aggregate(children = "receipt_lines", unordered)]
     lines: Vec<Line>,
     root: AggregateRoot,
 }

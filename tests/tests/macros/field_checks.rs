@@ -84,7 +84,7 @@ mod never_stored {
         pub(super) currency: &'static str,
         #[aggregate(embed)]
         pub(super) total: Money,
-        #[aggregate(children = "draft_lines")]
+        #[aggregate(children = "draft_lines", unordered)]
         pub(super) lines: Vec<Line>,
         pub(super) root: AggregateRoot,
     }

@@ -83,7 +83,7 @@ macro_rules! board {
             pub struct Task {
                 pub id: TaskId,
                 pub title: String,
-                #[entity(children = "board_note", parent = ["tenant", "board", "task"])]
+                #[entity(children = "board_note", parent = ["tenant", "board", "task"], unordered)]
                 pub notes: $notes,
             }
 
@@ -93,7 +93,7 @@ macro_rules! board {
                 #[aggregate(id, embed)]
                 id: BoardId,
                 #[aggregate(children = "board_task", parent = ["tenant", "board"])]
-                #[aggregate(archive = "deleted_at")]
+                #[aggregate(archive = "deleted_at", unordered)]
                 pub tasks: $tasks,
                 root: AggregateRoot,
             }

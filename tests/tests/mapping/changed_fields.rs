@@ -34,7 +34,7 @@ mod old {
     pub struct Tour {
         pub id: i64,
         pub seats: i64,
-        #[aggregate(children = "tour_stop", parent = "tour_id")]
+        #[aggregate(children = "tour_stop", parent = "tour_id", unordered)]
         pub stops: Vec<Stop>,
         pub root: AggregateRoot,
     }

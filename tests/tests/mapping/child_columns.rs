@@ -57,7 +57,7 @@ pub struct Sample {
 #[derive(Debug)]
 pub struct LabTest {
     id: Uuid,
-    #[aggregate(children = "sample")]
+    #[aggregate(children = "sample", unordered)]
     samples: Vec<Sample>,
     #[aggregate(read_only, json)]
     labels: Vec<String>,

@@ -40,7 +40,7 @@ pub struct Menu {
     #[aggregate(embed)]
     id: MenuId,
     title: String,
-    #[aggregate(children = "dish", parent = ["tenant", "menu_id"], archive = "deleted_at")]
+    #[aggregate(children = "dish", parent = ["tenant", "menu_id"], archive = "deleted_at", unordered)]
     dishes: Vec<Dish>,
     root: AggregateRoot,
 }
@@ -49,7 +49,7 @@ pub struct Menu {
 pub struct Buffet {
     #[aggregate(embed)]
     id: MenuId,
-    #[aggregate(children = "dish", parent = ["tenant", "menu_id"])]
+    #[aggregate(children = "dish", parent = ["tenant", "menu_id"], unordered)]
     dishes: Vec<Dish>,
     root: AggregateRoot,
 }

@@ -45,7 +45,7 @@ pub struct Album {
     look: Look,
     #[aggregate(embed)]
     cover: Cover,
-    #[aggregate(children = "chapter")]
+    #[aggregate(children = "chapter", unordered)]
     chapters: Vec<Chapter>,
     root: AggregateRoot,
 }
@@ -116,7 +116,7 @@ pub struct Purse {
     funds: Funds,
     #[aggregate(json)]
     savings: Savings,
-    #[aggregate(children = "pocket")]
+    #[aggregate(children = "pocket", unordered)]
     pockets: Vec<Pocket>,
     root: AggregateRoot,
 }

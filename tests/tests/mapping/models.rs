@@ -78,7 +78,7 @@ pub struct Scooter {
     home: Place,
     #[aggregate(read_only)]
     created_at: Option<time::OffsetDateTime>,
-    #[aggregate(children = "panel", archive = "gone")]
+    #[aggregate(children = "panel", archive = "gone", unordered)]
     panels: Vec<Panel>,
     root: AggregateRoot,
 }

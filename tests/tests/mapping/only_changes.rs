@@ -52,7 +52,7 @@ pub struct Member {
     wishes: Vec<String>,
     #[aggregate(children = "score", column = "points", position = "place")]
     scores: Vec<i64>,
-    #[aggregate(children = "badge")]
+    #[aggregate(children = "badge", unordered)]
     badges: Vec<Badge>,
     root: AggregateRoot,
 }

@@ -92,9 +92,9 @@ pub struct Garage {
     note: Note,
     #[aggregate(children = "van", position = "place")]
     vans: Vec<Van>,
-    #[aggregate(children = "bay", archive = "gone")]
+    #[aggregate(children = "bay", archive = "gone", unordered)]
     bays: Vec<Bay>,
-    #[aggregate(children = "reading")]
+    #[aggregate(children = "reading", unordered)]
     readings: Vec<Reading>,
     #[aggregate(
         children = "stop",

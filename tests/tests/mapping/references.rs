@@ -22,7 +22,12 @@ pub struct Bin {
 pub struct Depot {
     id: i64,
     code: String,
-    #[aggregate(children = "bin", parent = "depot_code", references = "code")]
+    #[aggregate(
+        children = "bin",
+        parent = "depot_code",
+        references = "code",
+        unordered
+    )]
     bins: Vec<Bin>,
     root: AggregateRoot,
 }

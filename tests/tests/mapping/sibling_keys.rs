@@ -31,7 +31,7 @@ pub struct Effort {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Sprint {
     id: i64,
-    #[entity(children = "effort")]
+    #[entity(children = "effort", unordered)]
     efforts: Vec<Effort>,
 }
 
@@ -39,7 +39,7 @@ pub struct Sprint {
 #[aggregate]
 pub struct Roadmap {
     id: i64,
-    #[aggregate(children = "sprint")]
+    #[aggregate(children = "sprint", unordered)]
     sprints: Vec<Sprint>,
     #[aggregate(children = "task", position = "place")]
     tasks: Vec<Task>,

@@ -43,7 +43,7 @@ pub struct Claim {
     cents: i64,
     #[aggregate(json)]
     scores: Vec<i32>,
-    #[aggregate(children = "damage", archive = "deleted_at")]
+    #[aggregate(children = "damage", archive = "deleted_at", unordered)]
     damages: Vec<Damage>,
     root: AggregateRoot,
 }
@@ -107,7 +107,7 @@ pub struct Drawer {
 #[aggregate(table = "drawer")]
 pub struct FullDrawer {
     id: i64,
-    #[aggregate(children = "sock", parent = "drawer_id", column = "size")]
+    #[aggregate(children = "sock", parent = "drawer_id", column = "size", unordered)]
     socks: Vec<i64>,
     root: AggregateRoot,
 }
@@ -115,7 +115,12 @@ pub struct FullDrawer {
 #[aggregate(table = "cupboard")]
 pub struct Cupboard {
     id: i64,
-    #[aggregate(children = "jar", parent = "cupboard_code", references = "code")]
+    #[aggregate(
+        children = "jar",
+        parent = "cupboard_code",
+        references = "code",
+        unordered
+    )]
     jars: Vec<Jar>,
     root: AggregateRoot,
 }
@@ -123,7 +128,7 @@ pub struct Cupboard {
 #[entity]
 pub struct Jar {
     id: i64,
-    #[entity(children = "lid", parent = "jar_id", column = "phase")]
+    #[entity(children = "lid", parent = "jar_id", column = "phase", unordered)]
     lids: Vec<Phase>,
 }
 

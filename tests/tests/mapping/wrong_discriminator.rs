@@ -10,7 +10,8 @@ struct Repair {
     #[aggregate(
         children = "repair_notes",
         column = "text",
-        discriminator(column = "owner_type", value = "Repair")
+        discriminator(column = "owner_type", value = "Repair"),
+        unordered
     )]
     notes: Vec<String>,
     root: AggregateRoot,

@@ -45,7 +45,7 @@ pub struct Product {
     id: u64,
     #[aggregate(embed, prefix = "")]
     details: Details,
-    #[aggregate(children = "variant")]
+    #[aggregate(children = "variant", unordered)]
     variants: Vec<Variant>,
     root: AggregateRoot,
 }

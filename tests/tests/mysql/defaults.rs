@@ -14,7 +14,7 @@ pub struct Cart {
     #[aggregate(generated)]
     id: i64,
     pub status: String,
-    #[aggregate(children = "item")]
+    #[aggregate(children = "item", unordered)]
     pub items: Vec<Item>,
     root: AggregateRoot,
 }
@@ -29,7 +29,7 @@ pub struct Item {
 #[aggregate(table = "members")]
 pub struct Member {
     id: String,
-    #[aggregate(children = "member_role", column = "role")]
+    #[aggregate(children = "member_role", column = "role", unordered)]
     roles: Vec<String>,
     root: AggregateRoot,
 }

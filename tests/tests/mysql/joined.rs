@@ -198,7 +198,7 @@ pub struct Stop {
     /// Each load encodes it in another order.
     #[entity(json)]
     doors: HashSet<i32>,
-    #[entity(children = "parcel", column = "label")]
+    #[entity(children = "parcel", column = "label", unordered)]
     parcels: Vec<String>,
 }
 

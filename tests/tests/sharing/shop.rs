@@ -22,7 +22,7 @@ pub struct Cart {
     note: Option<String>,
     #[aggregate(json)]
     history: Vec<i64>,
-    #[aggregate(children = "line")]
+    #[aggregate(children = "line", unordered)]
     lines: Vec<Line>,
     root: AggregateRoot,
 }

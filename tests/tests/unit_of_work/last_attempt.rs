@@ -40,7 +40,7 @@ struct Stock {
     id: i64,
     sku: String,
     sold: i64,
-    #[aggregate(children = "stock_lot")]
+    #[aggregate(children = "stock_lot", unordered)]
     lots: Vec<Lot>,
     root: AggregateRoot,
 }

@@ -41,7 +41,7 @@ pub struct Order {
     status: OrderStatus,
     #[aggregate(embed)]
     ship_to: Address,
-    #[aggregate(children = "order_items")]
+    #[aggregate(children = "order_items", unordered)]
     items: Vec<OrderItem>,
     root: AggregateRoot, // the version and the raised events
 }
@@ -322,7 +322,7 @@ pub struct InvoiceId {
 pub struct Invoice {
     #[aggregate(id, embed)]
     id: InvoiceId,
-    #[aggregate(children = "invoice_lines", parent = ["tenant", "invoice_number"])]
+    #[aggregate(children = "invoice_lines", parent = ["tenant", "invoice_number"], unordered)]
     lines: Vec<InvoiceLine>,
     #[aggregate(read_only)]
     created_at: Option<time::OffsetDateTime>,

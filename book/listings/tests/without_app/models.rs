@@ -53,7 +53,7 @@ pub struct Post {
     id: i64,
     visibility: Visibility,
     #[aggregate(children = "comment", parent = "owner_id")]
-    #[aggregate(discriminator(owner_type = "Post"))]
+    #[aggregate(discriminator(owner_type = "Post"), unordered)]
     comments: Comments,
     root: AggregateRoot,
 }
@@ -77,7 +77,7 @@ pub struct Fleet {
     id: i64,
     #[aggregate(children = "fleet_driver", column = "driver_id")]
     drivers: BTreeSet<DriverId>,
-    #[aggregate(children = "vehicle", archive = "deleted_at")]
+    #[aggregate(children = "vehicle", archive = "deleted_at", unordered)]
     vehicles: Vec<Vehicle>,
     root: AggregateRoot,
 }

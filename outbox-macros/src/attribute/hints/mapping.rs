@@ -129,7 +129,7 @@ pub(crate) const AGGREGATE_FIELD: Hints = &[
     ),
     ("rename", "write `column = \"...\"` to rename the column"),
     (
-        "require_event stored_copy unordered",
+        "require_event stored_copy",
         "write it in `#[aggregate(...)]` on the struct",
     ),
     (
@@ -152,7 +152,7 @@ pub(crate) const ENTITY: Hints = &[
         "only an aggregate raises events; write `events(...)` in its attribute",
     ),
     (
-        "archive discriminator references position first_position order_by",
+        "archive discriminator references position first_position order_by unordered",
         "write it after `children = \"...\"`, on the field that contains the entity",
     ),
     ("id", "write `#[entity(id)]` on the field"),
@@ -171,7 +171,7 @@ pub(crate) const ENTITY: Hints = &[
         "write `archive = \"deleted_at\"` on the field that contains the entity",
     ),
     (
-        "require_event stored_copy unordered",
+        "require_event stored_copy",
         "write it in the aggregate's attribute, which also covers its entities",
     ),
     (
@@ -213,7 +213,7 @@ pub(crate) const VALUE_OBJECT: Hints = &[
         "for children in a shared table, write it after `children = \"...\"` on the aggregate's field; an enum stores its variant in the column of the field that contains it",
     ),
     (
-        "references position first_position order_by archive",
+        "references position first_position order_by unordered archive",
         "write it after `children = \"...\"`, on the aggregate's field",
     ),
     (

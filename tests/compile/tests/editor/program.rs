@@ -107,7 +107,7 @@ pub struct Order {
     notes: Vec<String>,
     #[aggregate(skip)]
     views: u8,
-    #[aggregate(children = "lines")]
+    #[aggregate(children = "lines", unordered)]
     items: Vec<Line>,
     root: AggregateRoot,
 }

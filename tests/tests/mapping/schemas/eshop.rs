@@ -56,7 +56,7 @@ pub struct Buyer {
     identity: String,
     #[aggregate(column = "Name")]
     name: Option<String>,
-    #[aggregate(children = "ordering.paymentmethods", parent = "BuyerId")]
+    #[aggregate(children = "ordering.paymentmethods", parent = "BuyerId", unordered)]
     methods: Vec<PaymentMethod>,
     #[aggregate(column = "Version")]
     root: AggregateRoot,
@@ -129,7 +129,7 @@ pub struct Order {
     method: Option<PaymentMethodId>,
     #[aggregate(embed, prefix = "Address_")]
     address: Address,
-    #[aggregate(children = "ordering.orderItems", parent = "OrderId")]
+    #[aggregate(children = "ordering.orderItems", parent = "OrderId", unordered)]
     items: Vec<OrderItem>,
     #[aggregate(column = "Version")]
     root: AggregateRoot,

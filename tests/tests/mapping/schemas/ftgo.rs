@@ -81,7 +81,7 @@ pub struct Order {
     payment: Option<Payment>,
     #[aggregate(embed, prefix = "")]
     minimum: Money,
-    #[aggregate(children = "order_line_items", parent = "order_id")]
+    #[aggregate(children = "order_line_items", parent = "order_id", unordered)]
     lines: Vec<LineItem>,
     root: AggregateRoot,
 }

@@ -41,7 +41,7 @@ pub struct ShippingAddress {
 pub struct Order {
     id: String,
     created_at: PrimitiveDateTime,
-    #[aggregate(children = "line_item")]
+    #[aggregate(children = "line_item", unordered)]
     lines: Vec<LineItem>,
     #[aggregate(children = "payment_information", order_by = "id")]
     payments: Vec<Payment>,

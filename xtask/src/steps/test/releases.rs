@@ -65,6 +65,31 @@ const UPGRADE_STEPS: &[[&str; 3]] = &[
         r#"consumer = "shared","#,
         r#"consumer = "shared", shared_key,"#,
     ],
+    [
+        "book/listings/tests/without_app/aggregate.rs",
+        r#"children = "order_items""#,
+        r#"children = "order_items", unordered"#,
+    ],
+    [
+        "book/listings/tests/without_app/aggregate.rs",
+        r#"children = "invoice_lines""#,
+        r#"children = "invoice_lines", unordered"#,
+    ],
+    [
+        "book/listings/tests/without_app/models.rs",
+        r#"children = "comment""#,
+        r#"children = "comment", unordered"#,
+    ],
+    [
+        "book/listings/tests/without_app/models.rs",
+        r#"children = "vehicle""#,
+        r#"children = "vehicle", unordered"#,
+    ],
+    [
+        "examples/ordering/src/buyer.rs",
+        r#"children = "payment_methods""#,
+        r#"children = "payment_methods", unordered"#,
+    ],
 ];
 
 /// Files that are no programs of users. The first only speeds up builds, and the second compares a page with private fields.

@@ -9,7 +9,7 @@ pub struct Customer {
 #[aggregate]
 pub struct Order {
     id: i64,
-    #[aggregate(children = "lines")]
+    #[aggregate(children = "lines", unordered)]
     customers: Vec<Customer>,
     root: AggregateRoot,
 }

@@ -9,7 +9,7 @@ pub struct Line {
 #[aggregate]
 pub struct Order {
     id: i64,
-    #[aggregate(children = "lines")]
+    #[aggregate(children = "lines", unordered)]
     lines: Vec<Box<Line>>,
     root: AggregateRoot,
 }

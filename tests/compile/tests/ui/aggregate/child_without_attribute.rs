@@ -7,7 +7,7 @@ pub struct Line {
 #[aggregate(table = "orders")]
 pub struct Order {
     id: i64,
-    #[aggregate(children = "lines")]
+    #[aggregate(children = "lines", unordered)]
     lines: Vec<Line>,
     root: AggregateRoot,
 }

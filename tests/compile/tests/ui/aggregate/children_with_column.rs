@@ -9,7 +9,7 @@ pub struct Line {
 #[aggregate]
 pub struct Order {
     id: i64,
-    #[aggregate(children = "lines", column = "lines")]
+    #[aggregate(children = "lines", column = "lines", unordered)]
     lines: Vec<Line>,
     root: AggregateRoot,
 }

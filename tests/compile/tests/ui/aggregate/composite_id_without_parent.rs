@@ -17,7 +17,7 @@ pub struct Key {
 pub struct Order {
     #[aggregate(id, embed)]
     id: Key,
-    #[aggregate(children = "lines")]
+    #[aggregate(children = "lines", unordered)]
     lines: Vec<Line>,
     root: AggregateRoot,
 }

@@ -17,7 +17,7 @@ pub struct Key {
 pub struct Order {
     #[aggregate(id, embed)]
     id: Key,
-    #[aggregate(children = "lines", parent = "order_id")]
+    #[aggregate(children = "lines", parent = "order_id", unordered)]
     lines: Vec<Line>,
     root: AggregateRoot,
 }

@@ -9,7 +9,7 @@ pub struct Line {
 #[aggregate]
 pub struct Order {
     id: i64,
-    #[aggregate(children = "lines", parent = ["tenant", "order_id"])]
+    #[aggregate(children = "lines", parent = ["tenant", "order_id"], unordered)]
     lines: Vec<Line>,
     root: AggregateRoot,
 }

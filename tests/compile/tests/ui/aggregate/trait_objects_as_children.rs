@@ -5,7 +5,7 @@ pub trait Priced {}
 #[aggregate]
 pub struct Order {
     id: i64,
-    #[aggregate(children = "lines")]
+    #[aggregate(children = "lines", unordered)]
     lines: Vec<Box<dyn Priced + Send + Sync>>,
     root: AggregateRoot,
 }

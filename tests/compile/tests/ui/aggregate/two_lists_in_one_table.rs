@@ -8,9 +8,9 @@ pub struct Recipient {
 #[aggregate]
 pub struct Mail {
     id: i64,
-    #[aggregate(children = "recipients")]
+    #[aggregate(children = "recipients", unordered)]
     to: Vec<Recipient>,
-    #[aggregate(children = "recipients")]
+    #[aggregate(children = "recipients", unordered)]
     cc: Vec<Recipient>,
     root: AggregateRoot,
 }

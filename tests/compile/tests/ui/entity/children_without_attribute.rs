@@ -6,14 +6,14 @@ pub struct Note;
 #[entity]
 pub struct Part {
     id: i64,
-    #[entity(children = "notes")]
+    #[entity(children = "notes", unordered)]
     notes: Vec<Note>,
 }
 
 #[aggregate]
 pub struct Order {
     id: i64,
-    #[aggregate(children = "parts")]
+    #[aggregate(children = "parts", unordered)]
     parts: Vec<Part>,
     root: AggregateRoot,
 }

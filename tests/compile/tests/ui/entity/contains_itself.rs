@@ -4,14 +4,14 @@ use outbox_runtime::prelude::*;
 #[entity]
 pub struct Part {
     id: i64,
-    #[entity(children = "parts")]
+    #[entity(children = "parts", unordered)]
     parts: Vec<Part>,
 }
 
 #[aggregate]
 pub struct Order {
     id: i64,
-    #[aggregate(children = "parts")]
+    #[aggregate(children = "parts", unordered)]
     parts: Vec<Part>,
     root: AggregateRoot,
 }

@@ -13,7 +13,7 @@ pub struct Part {
 #[aggregate]
 pub struct Order {
     id: i64,
-    #[aggregate(children = "lines")]
+    #[aggregate(children = "lines", unordered)]
     parts: Vec<Part>,
     root: AggregateRoot,
 }

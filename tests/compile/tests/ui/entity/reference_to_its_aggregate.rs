@@ -10,7 +10,7 @@ pub struct Line<'a> {
 #[aggregate]
 pub struct Order {
     id: i64,
-    #[aggregate(children = "lines")]
+    #[aggregate(children = "lines", unordered)]
     lines: Vec<Line<'static>>,
     root: AggregateRoot,
 }

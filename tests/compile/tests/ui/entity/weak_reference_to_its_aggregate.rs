@@ -11,7 +11,7 @@ pub struct Line {
 #[aggregate]
 pub struct Order {
     id: i64,
-    #[aggregate(children = "lines")]
+    #[aggregate(children = "lines", unordered)]
     lines: Vec<Line>,
     root: AggregateRoot,
 }

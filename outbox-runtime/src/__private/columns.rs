@@ -10,8 +10,8 @@ use time::{OffsetDateTime, UtcOffset};
 use crate::domain::InvalidValue;
 use crate::store::commit::storable::{self, UnstorableValue};
 use crate::store::{
-    AggregateRows, Child, Children, ColumnTypes, Element, Node, Output, Row as _, ValueObjectRow,
-    Values,
+    AggregateRows, Child, Children, ColumnTypes, Element, JsonType, Node, Output, Row as _,
+    ValueObjectRow, Values,
 };
 
 /// A type that sqlx can store in a column.
@@ -57,10 +57,8 @@ pub trait JsonValue: Sized {
     /// The field and the kind of the problem, without the value.
     fn from_json(json: &RawValue) -> Result<Self, InvalidValue>;
 
-    /// Reads a value through serde's buffer, and writes it again.
-    fn reread_buffered(_json: &RawValue) -> Option<String> {
-        None
-    }
+    /// The type, for a merge with stored JSON.
+    fn json_type() -> JsonType;
 }
 
 #[diagnostic::do_not_recommend]
@@ -79,14 +77,8 @@ impl<T: Serialize + DeserializeOwned> JsonValue for T {
         InvalidValue::read_json(json.get())
     }
 
-    fn reread_buffered(json: &RawValue) -> Option<String> {
-        #[derive(serde::Deserialize)]
-        #[serde(untagged)]
-        enum Buffered<V> {
-            Value(V),
-        }
-        let Buffered::<T>::Value(value) = serde_json::from_str(json.get()).ok()?;
-        serde_json::to_string(&value).ok()
+    fn json_type() -> JsonType {
+        JsonType::of::<T>()
     }
 }
 
@@ -100,31 +92,19 @@ pub fn add_json<DB: Values, T: JsonValue>(
     field: &'static str,
     equality: Option<fn(&T, &T) -> bool>,
 ) -> Result<(), BoxDynError> {
-    let reread = |json: &RawValue| T::from_json(json).ok()?.to_unchecked_json().ok();
     let stored = output.stored_json();
     match output {
-        Output::Retired {
-            changed,
-            is_written,
-            next,
-            ..
-        } => {
-            if let (Some(stored), Some(is_changed @ false)) = (stored, changed.get_mut(*next)) {
-                let differs =
-                    equality.and_then(|eq| Some(!eq(&T::from_json(stored.stored()?).ok()?, value)));
-                *is_changed = differs.unwrap_or(*is_written)
-                    && stored.without_retired_keys(&reread).is_some();
-            }
-            *next += 1;
+        Output::Changes(comparison) => {
+            let is_equal = |json: &RawValue| Some(equality?(&T::from_json(json).ok()?, value));
+            comparison.add_json(T::json_type(), &is_equal);
         }
         Output::Bytes(_) | Output::Nulls(_) => output.compare_json(&value.to_unchecked_json()?)?,
         _ => {
             // Also checks a column that counts as unchanged, because NaN and `None` have the same JSON.
             let json = value.to_json(field)?;
             if let Some(arguments) = output.next_argument(&|| DB::json_type().written)? {
-                let merged =
-                    stored.and_then(|stored| stored.merge(&json, &reread, &T::reread_buffered));
-                DB::add_json(arguments, merged.unwrap_or(json))?;
+                let merged = stored.and_then(|stored| stored.text());
+                DB::add_json(arguments, merged.map_or(json, RawValue::to_owned))?;
             }
         }
     }

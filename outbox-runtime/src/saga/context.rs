@@ -12,6 +12,8 @@ use crate::telemetry::spans::log_parent;
 pub struct SagaContext<S: SagaState> {
     pub(super) id: S::Id,
     pub(super) row: SagaRow,
+    /// The state as its type has written it before the step. `None` at the start, and after an upcast.
+    pub(super) loaded: Option<String>,
     pub(super) raised: Vec<EncodedEvent>,
     /// The first event that could not be serialized. It fails the step.
     pub(super) error: Option<Error>,

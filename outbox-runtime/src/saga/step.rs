@@ -8,7 +8,9 @@ use super::definition::{Method, Next, On, Saga, read_state};
 use crate::domain::{DomainEvent, Envelope, MessageId, Metadata};
 use crate::handler::{HandlerError, Refusal, States};
 use crate::store::commit::storable;
-use crate::store::{EncodedEvent, SagaProgress, SagaRow, SagaStatus, StoredTimeout, delay_millis};
+use crate::store::{
+    EncodedEvent, JsonType, SagaProgress, SagaRow, SagaStatus, StoredTimeout, delay_millis,
+};
 use crate::telemetry::spans::log_parent;
 use crate::unit_of_work::scoped_sync;
 
@@ -173,12 +175,17 @@ fn resume<S: Saga>(mut row: SagaRow) -> Result<(S, SagaContext<S>), HandlerError
         name.clone_into(&mut timeout.name);
     }
     row.progress.timeouts = timeouts;
-    Ok((state, context(id, row)))
+    let mut context = context(id, row);
+    if version == S::VERSION {
+        context.loaded = serde_json::to_string(&state).ok();
+    }
+    Ok((state, context))
 }
 
 fn finish<S: Saga>(state: &S, context: SagaContext<S>, next: Next) -> Result<Step, HandlerError> {
     let SagaContext {
         mut row,
+        loaded,
         raised,
         error,
         ..
@@ -199,7 +206,8 @@ fn finish<S: Saga>(state: &S, context: SagaContext<S>, next: Next) -> Result<Ste
         let reason = "has ended, so it can't schedule a timeout; remove `schedule` from the method with `#[after_end]`";
         return Err(refuse(&row, Refusal::TooLate, reason));
     }
-    row.state = serde_json::to_string(state).map_err(HandlerError::permanent)?;
+    let new = serde_json::to_string(state).map_err(HandlerError::permanent)?;
+    let stored = mem::replace(&mut row.state, new);
     row.state_version = S::VERSION;
     storable::check(
         "the state of the saga",
@@ -208,6 +216,10 @@ fn finish<S: Saga>(state: &S, context: SagaContext<S>, next: Next) -> Result<Ste
         &row.state,
     )
     .map_err(HandlerError::permanent)?;
+    let merge = |loaded: String| JsonType::of::<S>().merge_state([&stored, &loaded, &row.state]);
+    if let Some(merged) = loaded.and_then(merge) {
+        row.state = merged;
+    }
     let limit = S::REGISTRATION.overdue_after;
     row.overdue_at = limit.map(|limit| row.started_at.saturating_add(delay_millis(limit)));
     if next == Next::Complete {
@@ -225,6 +237,7 @@ const fn context<S: Saga>(id: S::Id, row: SagaRow) -> SagaContext<S> {
     SagaContext {
         id,
         row,
+        loaded: None,
         raised: Vec::new(),
         error: None,
     }

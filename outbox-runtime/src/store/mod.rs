@@ -122,7 +122,7 @@ pub use mapping::persist::{Change, CustomPersistence, Persist, RowLock, Stores};
 pub(crate) use mapping::trace;
 pub(crate) use mapping::{
     AggregateKind, AnyAggregate, BoxedAggregate, EntityWrites, Facts, IdQueries, IdRows,
-    IdStatement, IdValue, LoadedRows, MissedKey, Save, Scan, TableFacts, add_column,
+    IdStatement, IdValue, JsonType, LoadedRows, MissedKey, Save, Scan, TableFacts, add_column,
     create_statements, downcast, downcast_all, erase_ids, table_of,
 };
 pub use mapping::{

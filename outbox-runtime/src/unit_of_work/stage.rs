@@ -209,6 +209,7 @@ impl<DB: Backend> Stage<DB> {
         aggregate: &mut dyn AnyAggregate<DB>,
         change: Change,
         expected_version: i64,
+        must_not_change: bool,
     ) -> Result<(), Error> {
         let id = aggregate.id().to_string();
         self.entities.save = self.watched.len();
@@ -224,6 +225,7 @@ impl<DB: Backend> Stage<DB> {
             aggregate_id: &id,
             change,
             expected_version,
+            must_not_change,
         };
         save.stage(aggregate)?;
         self.rows.insert((aggregate.kind().name, id));

@@ -14,6 +14,7 @@ on_each_database!(
     #[slow]
     unreadable_sagas_wait_until_a_release_reads_them,
     startup_reports_what_can_not_continue,
+    a_step_keeps_unknown_keys_and_an_upcast_drops_them,
 );
 
 mod old {
@@ -140,6 +141,24 @@ async fn two_releases_side_by_side_lose_nothing<DB: TestDatabase>(fixture: Fixtu
         (fixture.events().await, fixture.number(VOTES).await),
         (16, 48)
     );
+}
+
+async fn a_step_keeps_unknown_keys_and_an_upcast_drops_them<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let [old, new] =
+        ["old", "new"].map(|module| Service::start_with(&fixture.outbox, module, options()));
+    old.deliver(Opened { order: 1 }).await;
+    let newer = r#"UPDATE inbox_saga SET state = '{"votes":1,"rate":1.10}'"#;
+    fixture.run_sql(newer).await;
+    for (release, state) in [
+        (old, r#"{"votes":2,"rate":1.10}"#),
+        (new, r#"{"answers":3}"#),
+    ] {
+        release.deliver(Voted { order: 1 }).await;
+        let stored = fixture.texts("SELECT CAST(state AS text) FROM inbox_saga");
+        assert_eq!(stored.await, [state]);
+    }
 }
 
 async fn unreadable_sagas_wait_until_a_release_reads_them<DB: TestDatabase>(fixture: Fixture<DB>) {

@@ -135,11 +135,6 @@ impl ChildAction {
 }
 
 impl RowWrite {
-    /// Whether this is the save of an aggregate whose own columns have not changed.
-    pub(crate) fn sets_only_version(&self) -> bool {
-        self.step == WriteStep::Update && !self.columns.contains(&true)
-    }
-
     /// The aggregate's own table, as the database describes it.
     pub(in crate::store) fn stored_table(&self) -> Option<&StoredTable> {
         Some(&self.facts.as_ref()?.parts.first()?.stored)

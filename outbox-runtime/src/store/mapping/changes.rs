@@ -9,7 +9,6 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::facts::Facts;
 use super::matching::Matches;
-use super::node::Nodes;
 use super::snapshot::Snapshot;
 use crate::store::commit::row_write::ChildAction;
 use crate::store::{Backend, Values};
@@ -44,7 +43,6 @@ pub(super) fn steps<DB: Backend>(
     facts: &Facts,
     old: &Snapshot<DB>,
     new: &Snapshot<DB>,
-    nodes: &[Nodes<'_, DB>],
     matches: &[Matches],
 ) -> Vec<Step> {
     let mut plan = Plan {
@@ -55,9 +53,9 @@ pub(super) fn steps<DB: Backend>(
         steps: Vec::new(),
     };
     if facts.foreign_keys.order.is_empty() {
-        plan.in_order_of_fields(nodes);
+        plan.in_order_of_fields();
     } else {
-        plan.in_order_of_keys(nodes);
+        plan.in_order_of_keys();
     }
     plan.steps
 }
@@ -71,7 +69,7 @@ struct Plan<'a, DB: Values> {
 }
 
 impl<DB: Values> Plan<'_, DB> {
-    fn in_order_of_fields(&mut self, nodes: &[Nodes<'_, DB>]) {
+    fn in_order_of_fields(&mut self) {
         let former_owners = self.former_owners();
         let mut postponed = Vec::new();
         for (part, _) in self.facts.mapping.child_parts() {
@@ -79,7 +77,7 @@ impl<DB: Values> Plan<'_, DB> {
                 .removed(part)
                 .partition(|row| former_owners.contains(&(part, *row)));
             self.remove(part, now);
-            self.update(part, &nodes[part], &later, &|_| false);
+            self.update(part, &later, &|_| false);
             self.insert(part, self.matches[part].added());
             postponed.extend((!later.is_empty()).then_some((part, later)));
         }
@@ -205,25 +203,16 @@ impl<DB: Values> Plan<'_, DB> {
     fn update(
         &mut self,
         part: usize,
-        nodes: &Nodes<'_, DB>,
         removed_later: &[usize],
         waits: &dyn Fn(usize) -> bool,
     ) -> Vec<Step> {
         let mut waiting = Vec::new();
         let (old, new) = (&self.old.parts[part], &self.new.parts[part]);
-        let count = self.facts.mapping.table(part).columns.written.len();
-        // A value in a list keeps its row only if it is equal.
-        let has_fields = !self.facts.mapping.child(part).has_fingerprints();
         let (mut kinds, mut targets) = (Vec::new(), Vec::new());
         for (from, to) in self.matches[part].pairs() {
             let owner = self.has_moved(part, from, to);
             let position = old.rows[from].position != new.rows[to].position;
-            let (before, after) = (old.fields(from), new.fields(to));
-            // The text of a JSON column does not show a change of a retired key.
-            let has_json = old.rows[from].json.is_some() && !self.facts.parts[part].replaces_rows;
-            let mut columns = (has_fields && (before != after || has_json))
-                .then(|| old.changed_columns(from, &*nodes[to], after, count, before != after))
-                .filter(|columns| columns.contains(&true));
+            let mut columns = self.matches[part].columns.get(&to).cloned();
             if let Some(columns) = columns.take_if(|_| !owner && waits(to)) {
                 let action = ChildAction::Update {
                     owner,
@@ -264,7 +253,8 @@ impl<DB: Values> Plan<'_, DB> {
     /// and a later write of values would find two rows.
     fn free_positions(&mut self, part: usize, targets: &mut [Target], removed_later: &[usize]) {
         let child = self.facts.mapping.child(part);
-        let has_several_writes = child.has_fingerprints() && targets.len() > MAX_CHILDREN;
+        let has_several_writes = child.has_fingerprints()
+            && (targets.len() > MAX_CHILDREN || !self.matches[part].columns.is_empty());
         if child.position.is_none()
             || !(self.facts.parts[part].has_unique_positions || has_several_writes)
         {

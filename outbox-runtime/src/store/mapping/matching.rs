@@ -2,7 +2,7 @@
 //!
 //! It compares encoded columns and not `PartialEq`, because entities are often equal if their ids are.
 
-use std::collections::{HashMap, HashSet, VecDeque};
+use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
 use std::ops::Range;
 
 use super::child::Collection;
@@ -13,15 +13,27 @@ use super::snapshot::{NO_POSITION, Rows, Snapshot};
 use crate::store::Values;
 
 /// How the rows of one table in two snapshots belong together.
+#[derive(Clone)]
 pub(super) struct Matches {
     /// For each new row, the index of the old one.
     pub(super) old_of: Vec<Option<usize>>,
     /// For each old row, whether it stays.
     pub(super) stays: Vec<bool>,
+    /// For each new row whose fields are updated, whether each column is written.
+    pub(super) columns: BTreeMap<usize, Vec<bool>>,
 }
 
 impl Matches {
-    fn link(&mut self, old: usize, new: usize) {
+    /// Nothing is linked between these numbers of rows.
+    pub(super) fn new(old: usize, new: usize) -> Self {
+        Self {
+            old_of: vec![None; new],
+            stays: vec![false; old],
+            columns: BTreeMap::new(),
+        }
+    }
+
+    pub(super) fn link(&mut self, old: usize, new: usize) {
         (self.old_of[new], self.stays[old]) = (Some(old), true);
     }
 
@@ -48,16 +60,11 @@ pub(super) fn match_rows<DB: Values>(
     old: &Snapshot<DB>,
     new: &mut Snapshot<DB>,
 ) -> Result<Vec<Matches>, MappingProblem> {
-    let mut all = vec![Matches {
-        old_of: vec![Some(0)],
-        stays: vec![true],
-    }];
+    let mut all = vec![Matches::new(1, 1)];
+    all[0].link(0, 0);
     for (part, child) in facts.mapping.child_parts() {
         let (old, new) = (&old.parts[part], &mut new.parts[part]);
-        let matches = Matches {
-            old_of: vec![None; new.rows.len()],
-            stays: vec![false; old.rows.len()],
-        };
+        let matches = Matches::new(old.rows.len(), new.rows.len());
         let mut table = Matcher {
             child,
             facts: &facts.parts[part],
@@ -134,16 +141,9 @@ impl<DB: Values> Matcher<'_, DB> {
 
     /// Matches entities that have another owner in the same aggregate.
     fn match_moved(&mut self) {
-        let mut removed: HashMap<_, _> = self
-            .matches
-            .removed()
-            .map(|old| (self.old.id(old), old))
-            .collect();
-        for new in Vec::from_iter(self.matches.added()) {
-            if let Some(old) = removed.remove(self.new.id(new)) {
-                self.matches.link(old, new);
-            }
-        }
+        let (old, new) = (self.old, &*self.new);
+        self.matches
+            .link_equal(|row| old.id(row), |row| new.id(row));
     }
 
     /// Equal values at both ends come first, so that a change in one place leaves duplicates elsewhere alone.

@@ -19,8 +19,8 @@
 //! | `snapshot.rs`, `reload.rs` | the rows as they were loaded or saved |
 //! | `facts.rs` | what the catalog says about the tables |
 //! | `foreign_keys.rs` | the order of tables and rows that refer to each other |
-//! | `matching.rs`, `changes.rs` | find the changed rows and columns, without I/O |
-//! | `stored_json.rs` | keeps the keys of a changed JSON column that its type lacks |
+//! | `matching.rs`, `similar.rs`, `comparison.rs`, `changes.rs` | find the changed rows and columns, without I/O |
+//! | `stored_json.rs` | keeps what the program has not changed in a JSON column |
 //! | `save.rs`, `moves.rs`, `version.rs` | turn a saved aggregate into the writes of a commit |
 //! | `sql/` | all statements |
 //! | `unique_key.rs`, `id_query.rs`, `generated_id.rs` | `find_by`, `find_all` and `next_id` |
@@ -33,6 +33,7 @@ mod changes;
 mod child;
 mod child_table;
 pub(super) mod column_types;
+mod comparison;
 mod erased;
 mod facts;
 mod foreign_keys;
@@ -50,6 +51,7 @@ mod registration;
 mod reload;
 mod save;
 mod scan;
+mod similar;
 mod snapshot;
 mod sql;
 mod stored_json;
@@ -88,6 +90,7 @@ pub(super) use sql::Syntax;
 #[cfg(feature = "testing")]
 pub(crate) use sql::dump::{DumpedTable, TableDump, dump_mapped, dump_plain};
 pub(crate) use sql::{add_column, create_statements};
+pub(crate) use stored_json::JsonType;
 pub use table::Table;
 pub use unique_key::UniqueKey;
 pub(crate) use unique_key::{DeclaredKey, MissedKey};

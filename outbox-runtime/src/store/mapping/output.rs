@@ -3,6 +3,7 @@ use std::any::Any;
 use sqlx::error::BoxDynError;
 use sqlx::{Encode, Type};
 
+use super::comparison::Comparison;
 use super::stored_json::StoredJson;
 use crate::store::{ColumnTypes, Values};
 
@@ -23,7 +24,7 @@ pub enum Output<'a, DB: Values> {
         columns: &'a [bool],
         /// Whether each is replaced by a `NULL` of its type.
         as_nulls: bool,
-        /// The JSON columns of the row that is updated.
+        /// The texts that are bound in place of JSON fields.
         json: &'a [StoredJson],
         /// The index of the next column.
         next: usize,
@@ -34,17 +35,8 @@ pub enum Output<'a, DB: Values> {
     Bytes(&'a mut Vec<u8>),
     /// Appends for each whether it is `NULL`.
     Nulls(&'a mut Vec<bool>),
-    /// Finds the JSON columns whose change their text does not show, because the type does not write that key.
-    Retired {
-        /// For each column, whether it has changed.
-        changed: &'a mut [bool],
-        /// Whether the row is written anyway. Then a type without `PartialEq` counts as changed.
-        is_written: bool,
-        /// The JSON columns of the row.
-        json: &'a [StoredJson],
-        /// The index of the next column.
-        next: usize,
-    },
+    /// Compares them with the stored row.
+    Changes(Comparison<'a>),
 }
 
 impl<'a, DB: Values> Output<'a, DB> {
@@ -109,20 +101,18 @@ impl<'a, DB: Values> Output<'a, DB> {
                 _ if *as_nulls => DB::add_null(arguments, &ty()).map(|()| None),
                 _ => Ok(Some(arguments)),
             },
-            Self::Retired { next, .. } => {
-                *next += 1;
+            Self::Changes(comparison) => {
+                comparison.add_value::<DB>(ty);
                 Ok(None)
             }
             Self::Bytes(_) | Self::Nulls(_) => Ok(None),
         }
     }
 
-    /// The next column as it was loaded, if it has JSON.
+    /// The text for the next column, if a merge has made one.
     pub(crate) fn stored_json(&self) -> Option<&'a StoredJson> {
         match *self {
-            Self::Selected { json, next, .. } | Self::Retired { json, next, .. } => {
-                json.iter().find(|one| one.column == next)
-            }
+            Self::Selected { json, next, .. } => json.iter().find(|one| one.column == next),
             _ => None,
         }
     }
@@ -211,11 +201,21 @@ pub(super) fn split_columns(bytes: &[u8]) -> Vec<&[u8]> {
     columns
 }
 
+/// One of these columns without its last four bytes. Empty for `NULL`.
+pub(super) fn column_value(column: &[u8]) -> &[u8] {
+    &column[..column.len().saturating_sub(size_of::<u32>())]
+}
+
+/// The text of one of these columns, if it has JSON.
+pub(super) fn json_text(column: &[u8]) -> Option<&[u8]> {
+    json_columns(column).next().map(|(_, text)| text)
+}
+
 /// The JSON texts in the result of [`Output::Bytes`], each with the number of columns after it.
 pub(super) fn json_columns(bytes: &[u8]) -> impl Iterator<Item = (usize, &[u8])> {
     let columns = from_last(bytes).enumerate();
     let json = columns.filter(|(_, (_, end))| end & (NULL | JSON) == JSON);
-    json.map(|(after, (column, end))| (after, &column[..column.len() - size_of_val(&end)]))
+    json.map(|(after, (column, _))| (after, column_value(column)))
 }
 
 fn from_last(mut bytes: &[u8]) -> impl Iterator<Item = (&[u8], u32)> {

@@ -6,6 +6,7 @@ use std::sync::atomic::AtomicI64;
 use sqlx::error::BoxDynError;
 
 use super::changes::{MAX_CHILDREN, Step, Target, steps};
+use super::comparison::{Changes, Mode, compare_children};
 use super::facts::Facts;
 use super::matching::match_rows;
 use super::moves::EntityWrites;
@@ -13,7 +14,7 @@ use super::node::{Node, Nodes, RootNode};
 use super::output::Output;
 use super::problem::MappingProblem;
 use super::snapshot::{NO_POSITION, Snapshot};
-use super::stored_json::StoredJson;
+use super::stored_json::{Identity, StoredJson};
 use super::version::VersionCheck;
 use crate::domain::AggregateRoot;
 use crate::store::commit::row_write::{ChildAction, ChildWrite, WriteStep};
@@ -33,6 +34,8 @@ pub(crate) struct Save<'a, DB: Backend> {
     pub(crate) change: Change,
     /// The version before the change.
     pub(crate) expected_version: i64,
+    /// Whether the aggregate has `require_event`, and has raised none.
+    pub(crate) must_not_change: bool,
 }
 
 /// The values that the writes of children bind.
@@ -85,19 +88,23 @@ impl<DB: Backend> Save<'_, DB> {
         let (mut new, nodes) =
             Snapshot::take(mapping, node).map_err(|error| self.not_encoded(error))?;
         let old = Snapshot::of(root, mapping).filter(|_| self.change != Change::Insert);
-        new.parts[0].rows[0].json = old.and_then(|old| old.parts[0].rows[0].json.clone());
         let (node, fields) = (&*nodes[0][0], new.parts[0].fields(0));
-        let columns = match old {
-            Some(old) => old.parts[0].changed_columns(0, node, fields, mapping.others.len(), true),
-            None => vec![true; mapping.others.len()],
+        let mode = Mode {
+            is_written: true,
+            must_not_change: self.must_not_change,
+            identity: Identity::InPlace,
         };
+        let changes = old.and_then(|old| Changes::of((&old.parts[0], 0), node, fields, mode));
+        let changes = changes.unwrap_or_else(|| Changes::all(mapping.others.len()));
         let step = match self.change {
             Change::Insert => WriteStep::Insert,
             Change::Update => WriteStep::Update,
             Change::Delete => WriteStep::Archive,
         };
         facts.report_rounding::<DB>(0, fields);
-        self.add_root(step, node, &columns, new.parts[0].json(0), root.version())?;
+        self.add_root(step, node, &changes.written, &changes.json, root.version())?;
+        self.require_event(changes.needs_event())?;
+        new.parts[0].rows[0].json = changes.json;
         let mut changes_version = facts.parts[0].changes_version;
         if !mapping.children.is_empty() {
             changes_version |= match (old, step) {
@@ -132,7 +139,7 @@ impl<DB: Backend> Save<'_, DB> {
         nodes: &[Nodes<'_, DB>],
     ) -> Result<bool, Error> {
         let facts = self.facts;
-        let all = match_rows(facts, old, new).map_err(|problem| self.refused(problem))?;
+        let mut all = match_rows(facts, old, new).map_err(|problem| self.refused(problem))?;
         for (part, matches) in all.iter().enumerate().skip(1) {
             let removed = self
                 .entities
@@ -143,14 +150,14 @@ impl<DB: Backend> Save<'_, DB> {
             removed
                 .and(added)
                 .map_err(|problem| self.refused(problem))?;
-            for (from, to) in matches.pairs() {
-                new.parts[part].rows[to].json = old.parts[part].rows[from].json.clone();
-            }
         }
+        let has_changed =
+            compare_children(facts, (old, new), nodes, &mut all, self.must_not_change);
+        self.require_event(has_changed)?;
         if self.change == Change::Insert && facts.is_read_by_children(0) {
             self.batch.end_statement();
         }
-        let steps = steps(facts, old, new, nodes, &all);
+        let steps = steps(facts, old, new, &all);
         for step in &steps {
             match step {
                 Step::Write {
@@ -357,6 +364,14 @@ impl<DB: Backend> Save<'_, DB> {
         Ok(())
     }
 
+    fn require_event(&self, has_changed: bool) -> Result<(), Error> {
+        let aggregate_type = self.aggregate_type;
+        match has_changed && self.must_not_change {
+            true => Err(Error::MissingEvent { aggregate_type }),
+            false => Ok(()),
+        }
+    }
+
     fn not_encoded(&self, source: BoxDynError) -> Error {
         if let Some(problem) = source.downcast_ref::<MappingProblem>() {
             return self.refused(problem.clone());
@@ -414,7 +429,7 @@ impl<DB: Backend> Sources<'_, '_, DB> {
             }
             if columns.contains(&true) {
                 facts.report_rounding::<DB>(part, self.new.parts[part].fields(new));
-                let json = self.new.parts[part].json(new);
+                let json = &self.new.parts[part].rows[new].json;
                 self.nodes[part][new]
                     .write_fields(&mut Output::selecting(arguments, columns, is_filler, json))?;
             }

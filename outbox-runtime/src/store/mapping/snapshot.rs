@@ -1,7 +1,6 @@
 //! The encoded rows of an aggregate at a load or a save. Its root keeps them until the next save.
 
 use std::ops::Range;
-use std::sync::Arc;
 
 use sqlx::error::BoxDynError;
 
@@ -46,8 +45,8 @@ pub(super) struct Row {
     pub(super) is_known: bool,
     /// Where its id begins, where its other columns begin, and where they end.
     offsets: [usize; 3],
-    /// Its JSON columns at the load, unless they had nothing but the fields.
-    pub(super) json: Option<Arc<[StoredJson]>>,
+    /// Its JSON columns as they are stored, unless they have nothing but the fields.
+    pub(super) json: Vec<StoredJson>,
 }
 
 impl<DB: Values> Snapshot<DB> {
@@ -149,7 +148,7 @@ impl<DB: Values> Rows<DB> {
             position,
             is_known: fields.is_ok(),
             offsets,
-            json: None,
+            json: Vec::new(),
         });
         id.and(fields)
     }
@@ -160,20 +159,14 @@ impl<DB: Values> Rows<DB> {
         let columns = json_columns(self.fields(last).unwrap_or_default());
         let json = Vec::from_iter(columns.filter_map(|(after, fields)| {
             let column = written.checked_sub(after + 1)?;
-            let bytes = loaded.bytes(first + column).ok()?;
+            let mut text = loaded.bytes(first + column).ok()?;
             // A `jsonb` begins with the number of its format.
-            let stored = bytes.strip_prefix(&[1]).unwrap_or(&bytes);
-            (stored != fields).then(|| StoredJson {
-                column,
-                stored: stored.to_vec(),
-                loaded: fields.to_vec(),
-            })
+            if text.starts_with(&[1]) {
+                text.remove(0);
+            }
+            (text != fields).then_some(StoredJson { column, text })
         }));
-        self.rows[last].json = (!json.is_empty()).then(|| json.into());
-    }
-
-    pub(super) fn json(&self, index: usize) -> &[StoredJson] {
-        self.rows[index].json.as_deref().unwrap_or_default()
+        self.rows[last].json = json;
     }
 
     /// The indexes of an owner's children.
@@ -217,32 +210,5 @@ impl<DB: Values> Rows<DB> {
             .extend_from_slice(fingerprint.unwrap_or_default());
         self.fingerprints.resize(self.rows.len(), 0..0);
         self.fingerprints[index] = start..self.bytes.len();
-    }
-
-    /// For each of the `count` columns of a row, whether `node` has changed it. `new` has the [`fields`](Self::fields) of
-    /// `node`.
-    pub(super) fn changed_columns(
-        &self,
-        index: usize,
-        node: &dyn Node<'_, DB>,
-        new: Option<&[u8]>,
-        count: usize,
-        is_written: bool,
-    ) -> Vec<bool> {
-        let Some((old, new)) = self.fields(index).zip(new) else {
-            return vec![true; count];
-        };
-        let pairs = split_columns(old).into_iter().zip(split_columns(new));
-        let mut changed = Vec::from_iter(pairs.map(|(old, new)| old != new));
-        if let Some(json) = &self.rows[index].json {
-            // It can't fail, because `new` was encoded.
-            let _ = node.write_fields(&mut Output::Retired {
-                changed: &mut changed,
-                is_written,
-                json,
-                next: 0,
-            });
-        }
-        changed
     }
 }

@@ -1,175 +1,154 @@
-//! Keeps the keys of a JSON column that its Rust type lacks when the field changes. It has no I/O.
+//! Keeps what the program has not changed in stored JSON, although its Rust type can't represent it. It has no I/O.
+//!
+//! | file | job |
+//! |---|---|
+//! | `tokens.rs` | finds the usual texts, which need no merge |
+//! | `merge.rs` | merges the stored, the loaded and the new text |
+//! | `identity.rs`, `variants.rs` | find replaced objects, and moved elements |
+//! | `retired.rs` | finds the keys that a type reads but does not write |
 
+mod identity;
+mod merge;
 mod retired;
+mod tokens;
 mod variants;
 
-use std::cell::LazyCell;
-use std::collections::{BTreeSet, HashMap, VecDeque};
+use std::collections::HashMap;
 use std::fmt;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use serde::de::{MapAccess, Visitor};
-use serde::{Deserialize, Deserializer};
+use serde::de::{DeserializeOwned, MapAccess, Visitor};
+use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::Value;
 use serde_json::value::RawValue;
 
-use self::variants::Variants;
+pub(super) use self::identity::Identity;
+use self::merge::{Merge, Texts};
+pub(super) use self::tokens::are_alike;
+use self::tokens::{checksum, has_new_values};
 
-/// Maximum number of keys that are tried one by one.
+/// Maximum number of texts that one search decodes.
 const MAX_TRIALS: usize = 64;
 
 /// Decodes and encodes a text with the type of the field.
-type Reread<'a> = &'a dyn Fn(&RawValue) -> Option<String>;
+type Reread = fn(&RawValue) -> Option<String>;
 
-/// A JSON column at a load.
+/// Whether a text decodes to the saved value; `None` for a type without `PartialEq`.
+pub(super) type IsEqual<'a> = &'a dyn Fn(&RawValue) -> Option<bool>;
+
+/// A JSON column as the database has it.
+#[derive(Clone)]
 pub struct StoredJson {
     /// Its index among the written columns.
     pub(super) column: usize,
-    /// What the database had.
-    pub(super) stored: Vec<u8>,
-    /// The same after the field's type has read and written it.
-    pub(super) loaded: Vec<u8>,
-}
-
-/// What a merge can take from the stored value.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum Kept {
-    Key(String),
-    /// The unchanged elements of lists.
-    Elements,
+    pub(super) text: Vec<u8>,
 }
 
 impl StoredJson {
-    pub(crate) fn stored(&self) -> Option<&RawValue> {
-        serde_json::from_slice(&self.stored).ok()
+    pub(crate) fn text(&self) -> Option<&RawValue> {
+        serde_json::from_slice(&self.text).ok()
     }
 
-    /// The stored text without the keys that the type reads but does not write, or `None` without such keys.
-    pub(crate) fn without_retired_keys(&self, reread: Reread<'_>) -> Option<Box<RawValue>> {
-        let loaded = serde_json::from_slice(&self.loaded).ok()?;
-        RawValue::from_string(retired::remove(self.stored()?, loaded, reread)?).ok()
+    /// Whether what its type writes differs by more than spaces and order.
+    pub(super) fn differs(&self, loaded: &[u8]) -> bool {
+        checksum(&self.text) != checksum(loaded)
+    }
+}
+
+/// The Rust type of stored JSON.
+#[derive(Clone, Copy)]
+pub struct JsonType {
+    reread: Reread,
+    /// Decodes through serde's buffer.
+    reread_buffered: Reread,
+}
+
+impl JsonType {
+    pub(crate) fn of<T: Serialize + DeserializeOwned>() -> Self {
+        #[derive(Serialize, Deserialize)]
+        #[serde(untagged)]
+        enum Buffered<V> {
+            Value(V),
+        }
+        fn reread<T: Serialize + DeserializeOwned>(json: &RawValue) -> Option<String> {
+            serde_json::to_string(&serde_json::from_str::<T>(json.get()).ok()?).ok()
+        }
+        Self {
+            reread: reread::<T>,
+            reread_buffered: reread::<Buffered<T>>,
+        }
     }
 
-    /// Returns `new` with the stored keys that its type lacks, or `None` without such keys.
+    /// The text to store for the state of a saga, from the stored, the loaded and the new one.
+    pub(crate) fn merge_state(self, texts: [&str; 3]) -> Option<String> {
+        if checksum(texts[0].as_bytes()) == checksum(texts[1].as_bytes()) {
+            return None;
+        }
+        let [stored, loaded, new] = texts.map(|text| serde_json::from_str(text).ok());
+        let merged = self.merge([stored?, loaded?, new?], Identity::Same);
+        Some(merged.to_string())
+    }
+
+    /// The text to store for a changed value.
+    pub(super) fn merge(
+        self,
+        [stored, loaded, new]: Texts<'_>,
+        identity: Identity,
+    ) -> Box<RawValue> {
+        let cleaned = retired::remove(stored, loaded, self.reread);
+        let texts = [cleaned.as_deref().unwrap_or(stored), loaded, new];
+        let merged = Merge::new(texts, identity, self).best();
+        merged.unwrap_or_else(|| new.to_owned())
+    }
+
+    /// The text to store for a value whose JSON is unchanged, if it needs a write. Also returns whether the program has
+    /// changed the value all the same, by taking a retired key.
     ///
-    /// A key that the type reads, such as an alias or a retired key, would change the value. It is left out, and so
-    /// are the keys of an enum's former variant. `reread_buffered` decodes through serde's buffer.
-    pub(crate) fn merge(
-        &self,
-        new: &RawValue,
-        reread: Reread<'_>,
-        reread_buffered: Reread<'_>,
-    ) -> Option<Box<RawValue>> {
-        let cleaned = self.without_retired_keys(reread);
-        let stored = cleaned.as_deref().or_else(|| self.stored())?;
-        let loaded = serde_json::from_slice(&self.loaded).ok()?;
-        let variants = &Variants::new([loaded, new], reread, reread_buffered);
-        let keeping = |keeps: &mut dyn FnMut(Kept) -> bool| {
-            let merged = merge([stored, loaded, new], variants, keeps)?;
-            let merged = RawValue::from_string(merged).ok()?;
-            (unordered(&reread(&merged)?)? == unordered(new.get())?).then_some(merged)
+    /// A default that seems constant can come from a clock, so it is stored too if the row `is_written` anyway. Then a type
+    /// without `PartialEq` also loses its retired keys.
+    pub(super) fn complete(
+        self,
+        [stored, loaded]: [&RawValue; 2],
+        is_written: bool,
+        is_equal: IsEqual<'_>,
+    ) -> (Option<Box<RawValue>>, bool) {
+        let merge = Merge::new([stored, loaded, loaded], Identity::Same, self);
+        let completed = if !has_new_values(stored.get().as_bytes(), loaded.get().as_bytes()) {
+            None
+        } else if !gives(self.reread, stored.get(), loaded.get()) {
+            merge.best()
+        } else {
+            is_written.then(|| merge.keeping(&|_| true)).flatten()
         };
-        let mut found = BTreeSet::new();
-        let all = keeping(&mut |kept| {
-            found.insert(kept);
-            true
-        });
-        if all.is_some() || found.is_empty() {
-            return all;
+        let completed = completed.filter(|text| text.get() != stored.get());
+        let current = completed.as_deref().unwrap_or(stored);
+        let is_equal = is_equal(current);
+        if !is_equal.unwrap_or(!is_written)
+            && retired::remove(current, loaded, self.reread).is_some()
+        {
+            let cleaned = self.merge([current, loaded, loaded], Identity::Same);
+            return (Some(cleaned), is_equal.is_some());
         }
-        let found = found.into_iter().take(MAX_TRIALS);
-        let harmless = found.filter(|one| keeping(&mut |kept| kept == *one).is_some());
-        let harmless = BTreeSet::from_iter(harmless);
-        keeping(&mut |kept| harmless.contains(&kept))
+        (completed, false)
     }
 }
 
-/// Merges the stored, the loaded and the new value. Returns `None` if the result is the new one.
-fn merge(
-    values: [&RawValue; 3],
-    variants: &Variants<'_>,
-    keeps: &mut dyn FnMut(Kept) -> bool,
-) -> Option<String> {
-    match values.map(|value| value.get().as_bytes().first()) {
-        [Some(b'{'), Some(b'{'), Some(b'{')] => merge_objects(values, variants, keeps),
-        [Some(b'['), Some(b'['), Some(b'[')] => merge_lists(values, variants, keeps),
-        _ => None,
-    }
+/// Whether the type turns `json` into `expected`. A `Deserialize` by hand can panic at an invalid value.
+fn gives(reread: Reread, json: &str, expected: &str) -> bool {
+    let is_same = || {
+        let text = reread(serde_json::from_str(json).ok()?)?;
+        Some(text == expected || unordered(&text)? == unordered(expected)?)
+    };
+    matches!(catch_unwind(AssertUnwindSafe(is_same)), Ok(Some(true)))
 }
 
-fn merge_objects(
-    values: [&RawValue; 3],
-    variants: &Variants<'_>,
-    keeps: &mut dyn FnMut(Kept) -> bool,
-) -> Option<String> {
-    let [stored, loaded, new] = values.map(Entries::of);
-    let (stored, loaded, new) = (stored?, loaded?, new?);
-    let (in_stored, in_loaded, in_new) = (stored.by_key(), loaded.by_key(), new.by_key());
-    let (mut entries, mut is_merged) = (Vec::new(), false);
-    let mut add = |key: &str, value: &str| entries.push(format!("{}:{value}", Value::from(key)));
-    for (key, value) in &new.0 {
-        let before = in_stored.get(&**key).zip(in_loaded.get(&**key));
-        let merged =
-            before.and_then(|(stored, loaded)| merge([stored, loaded, value], variants, keeps));
-        is_merged |= merged.is_some();
-        add(key, merged.as_deref().unwrap_or(value.get()));
-    }
-    let is_other_variant = LazyCell::new(|| variants.differ([values[1], values[2]]));
-    for (key, value) in &stored.0 {
-        let is_known = in_loaded.contains_key(&**key) || in_new.contains_key(&**key);
-        if !is_known && !*is_other_variant && keeps(Kept::Key(key.clone())) {
-            is_merged = true;
-            add(key, value.get());
-        }
-    }
-    is_merged.then(|| format!("{{{}}}", entries.join(",")))
-}
-
-/// As with children, an object keeps its keys while it is unchanged or has the same `id`. So none pass to another one.
-fn merge_lists(
-    values: [&RawValue; 3],
-    variants: &Variants<'_>,
-    keeps: &mut dyn FnMut(Kept) -> bool,
-) -> Option<String> {
-    let [stored, loaded, new] = values.map(|list| serde_json::from_str(list.get()).ok());
-    let [stored, loaded, new]: [Vec<&RawValue>; 3] = [stored?, loaded?, new?];
-    let mut unchanged = HashMap::<_, VecDeque<_>>::new();
-    for (&loaded, &stored) in loaded.iter().zip(&stored) {
-        if stored.get().starts_with(['{', '[']) && stored.get() != loaded.get() {
-            unchanged.entry(loaded.get()).or_default().push_back(stored);
-        }
-    }
-    let (stored, loaded, mut is_merged) = (by_id(&stored), by_id(&loaded), false);
-    let elements = Vec::from_iter(new.into_iter().map(|value| {
-        let before = id_of(value).and_then(|id| stored.get(id)?.zip(*loaded.get(id)?));
-        let merged = match before {
-            Some((stored, loaded)) => merge([stored, loaded, value], variants, keeps),
-            None => {
-                let stored = unchanged.get_mut(value.get()).and_then(VecDeque::pop_front);
-                stored
-                    .filter(|_| keeps(Kept::Elements))
-                    .map(RawValue::to_string)
-            }
-        };
-        is_merged |= merged.is_some();
-        merged.unwrap_or_else(|| value.to_string())
-    }));
-    is_merged.then(|| format!("[{}]", elements.join(",")))
+fn elements(json: &RawValue) -> Option<Vec<&RawValue>> {
+    let is_list = json.get().starts_with('[');
+    is_list.then(|| serde_json::from_str(json.get()).ok())?
 }
 
 fn id_of(value: &RawValue) -> Option<&str> {
-    let id = Entries::of(value)?.by_key().get("id")?.get();
-    (id != "null").then_some(id)
-}
-
-/// An id that occurs twice has `None`.
-fn by_id<'a>(list: &[&'a RawValue]) -> HashMap<&'a str, Option<&'a RawValue>> {
-    let mut all = HashMap::new();
-    for (id, value) in list.iter().filter_map(|&one| Some((id_of(one)?, one))) {
-        all.entry(id)
-            .and_modify(|one| *one = None)
-            .or_insert(Some(value));
-    }
-    all
+    Entries::of(value)?.id()
 }
 
 /// Parses a text for a comparison in which the order of hash maps and hash sets does not matter.
@@ -197,7 +176,13 @@ struct Entries<'a>(Vec<(String, &'a RawValue)>);
 
 impl<'a> Entries<'a> {
     fn of(value: &'a RawValue) -> Option<Self> {
-        serde_json::from_str(value.get()).ok()
+        let is_object = value.get().starts_with('{');
+        is_object.then(|| serde_json::from_str(value.get()).ok())?
+    }
+
+    fn id(&self) -> Option<&'a str> {
+        let (_, id) = self.0.iter().find(|(key, _)| key == "id")?;
+        Some(id.get()).filter(|id| *id != "null")
     }
 
     fn by_key(&self) -> HashMap<&str, &'a RawValue> {

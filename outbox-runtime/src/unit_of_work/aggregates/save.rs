@@ -1,9 +1,7 @@
 use futures_util::future::BoxFuture;
 
 use crate::domain::{Aggregate, CommitFlag};
-use crate::store::{
-    AnyAggregate, Backend, Change, ConflictMark, Error, Facts, RowLock, RowWrite, Stores,
-};
+use crate::store::{AnyAggregate, Backend, Change, ConflictMark, Error, Facts, RowLock, Stores};
 use crate::telemetry::spans::log_parent;
 use crate::unit_of_work::group::HAS_TRIGGER;
 use crate::unit_of_work::work::UnitOfWork;
@@ -123,14 +121,12 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             Box::pin(self.access.writer(&self.outbox)).await?;
         }
         let must_not_change = kind.requires_event && aggregate.root().pending().next().is_none();
-        let missing_event = || Error::MissingEvent {
-            aggregate_type: kind.name,
-        };
         // What a custom persistence changes is unknown.
         if must_not_change && (!mapped || change != Change::Update) {
-            return Err(missing_event());
+            return Err(Error::MissingEvent {
+                aggregate_type: kind.name,
+            });
         }
-        let earlier_writes = self.stage.batch.rows.len();
         self.step.tracker.changed(kind.name);
         if change != Change::Insert {
             self.retry_lock.add(aggregate);
@@ -150,15 +146,12 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                 aggregate,
                 change,
                 expected_version,
+                must_not_change,
             )?,
             None => {
                 let written = Box::pin(self.write_now(aggregate, change, expected_version)).await;
                 written.inspect_err(crate::unit_of_work::forgotten::note_error)?;
             }
-        }
-        let mut writes = self.stage.batch.rows.iter().skip(earlier_writes);
-        if must_not_change && !writes.all(RowWrite::sets_only_version) {
-            return Err(missing_event());
         }
         self.step.finish();
         if self.is_joined && !mapped {

@@ -10,14 +10,13 @@ use std::collections::HashSet;
 use super::{MAX_CHILDREN, Plan, Step};
 use crate::store::commit::row_write::ChildAction;
 use crate::store::mapping::foreign_keys::ForeignKey;
-use crate::store::mapping::node::Nodes;
 use crate::store::{Backend, StoredIndex};
 
 /// The part and the index of some old rows.
 type OldRows = HashSet<(usize, usize)>;
 
 impl<DB: Backend> Plan<'_, DB> {
-    pub(super) fn in_order_of_keys(&mut self, nodes: &[Nodes<'_, DB>]) {
+    pub(super) fn in_order_of_keys(&mut self) {
         let (mapping, keys) = (self.facts.mapping, &self.facts.foreign_keys);
         if DB::ONE_STATEMENT
             && mapping
@@ -26,7 +25,7 @@ impl<DB: Backend> Plan<'_, DB> {
                 .all(|child| child.discriminators.is_empty())
         {
             // Keys are checked at the end of a statement, so a single one also satisfies cycles.
-            self.in_order_of_fields(nodes);
+            self.in_order_of_fields();
             if self
                 .steps
                 .iter()
@@ -52,7 +51,7 @@ impl<DB: Backend> Plan<'_, DB> {
                     .flatten()
                     .any(|other| matches.old_of[*other].is_none())
             };
-            let waiting = self.update(part, &nodes[part], &later, &needs_insert);
+            let waiting = self.update(part, &later, &needs_insert);
             let mut added = Vec::from_iter(matches.added());
             // A counter can store the order of the inserts, so it changes only if it must.
             let is_early = |row: &usize| {

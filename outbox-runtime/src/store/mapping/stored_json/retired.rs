@@ -6,18 +6,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
-use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use serde_json::Value;
 use serde_json::value::RawValue;
 
-use super::{Entries, MAX_TRIALS, Reread, by_id, id_of, unordered};
+use super::identity::match_loaded;
+use super::{Entries, MAX_TRIALS, Reread, elements, gives};
 
 /// Almost no type accepts this value. A derived `Deserialize` refuses the duplicate key before it.
 const INVALID: &str = r#"[{},true,""]"#;
 
 /// Returns `stored` without its retired keys, or `None` if it has none.
-pub(super) fn remove(stored: &RawValue, loaded: &RawValue, reread: Reread<'_>) -> Option<String> {
+pub(super) fn remove(
+    stored: &RawValue,
+    loaded: &RawValue,
+    reread: Reread,
+) -> Option<Box<RawValue>> {
     let mut groups = BTreeMap::new();
     find_unwritten(stored, loaded, Place::default(), &mut groups);
     if groups.is_empty() {
@@ -26,11 +30,10 @@ pub(super) fn remove(stored: &RawValue, loaded: &RawValue, reread: Reread<'_>) -
     let trials = Trials {
         stored,
         loaded,
-        expected: unordered(loaded.get())?,
         reread,
     };
     let retired = trials.retired(&Vec::from_iter(groups.into_values()));
-    (!retired.is_empty()).then(|| trials.stored_without(&retired))
+    (!retired.is_empty()).then(|| RawValue::from_string(trials.stored_without(&retired)).ok())?
 }
 
 /// A stored key that the loaded text lacks.
@@ -65,10 +68,10 @@ fn find_unwritten<'a>(
     place.depth += 1;
     if let Some((stored, loaded)) = elements(stored).zip(elements(loaded)) {
         place.is_in_list = true;
-        let with_id = by_id(&loaded);
-        for (stored, at_index) in stored.into_iter().zip(loaded) {
-            let same = id_of(stored).and_then(|id| *with_id.get(id)?);
-            find_unwritten(stored, same.unwrap_or(at_index), place, groups);
+        let mut matches = match_loaded(&stored, &loaded);
+        matches.link_equal(|_| (), |_| ());
+        for (from, to) in matches.pairs() {
+            find_unwritten(stored[from], loaded[to], place, groups);
         }
     } else if let Some((entries, written)) = Entries::of(stored).zip(Entries::of(loaded)) {
         let by_key = written.by_key();
@@ -95,8 +98,7 @@ fn find_unwritten<'a>(
 struct Trials<'a> {
     stored: &'a RawValue,
     loaded: &'a RawValue,
-    expected: Value,
-    reread: Reread<'a>,
+    reread: Reread,
 }
 
 impl<'a> Trials<'a> {
@@ -135,11 +137,9 @@ impl<'a> Trials<'a> {
                 && self.is_same(self.stored.to_string())
     }
 
-    /// Whether the type turns a text into the loaded one. A `Deserialize` by hand can panic at an invalid value.
+    /// Whether the type turns a text into the loaded one.
     fn is_same(&self, json: String) -> bool {
-        let reread = || unordered(&(self.reread)(&RawValue::from_string(json).ok()?)?);
-        catch_unwind(AssertUnwindSafe(reread))
-            .is_ok_and(|value| value.as_ref() == Some(&self.expected))
+        gives(self.reread, &json, self.loaded.get())
     }
 
     /// Adds each key to the end of its object, and with `twice` again with an invalid value.
@@ -185,11 +185,6 @@ fn without(json: &RawValue, removed: &BTreeSet<usize>) -> String {
         .filter(|(_, value)| !removed.contains(&addresses(value).start))
         .map(|(key, value)| format!("{}:{}", Value::from(key), without(value, removed)));
     format!("{{{}}}", Vec::from_iter(entries).join(","))
-}
-
-fn elements(json: &RawValue) -> Option<Vec<&RawValue>> {
-    let is_list = json.get().starts_with('[');
-    is_list.then(|| serde_json::from_str(json.get()).ok())?
 }
 
 /// Each value borrows from the whole text, so its addresses identify it.

@@ -1,10 +1,10 @@
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use serde::Serialize;
-use serde::de::DeserializeOwned;
 use serde_json::json;
 
 use super::*;
+
+mod untouched;
 
 #[derive(Serialize, Deserialize, Default, Clone, PartialEq, Eq, PartialOrd, Ord)]
 #[serde(default)]
@@ -21,19 +21,13 @@ struct Item {
 
 /// The text that a save writes.
 fn save<T: Serialize + DeserializeOwned>(stored: &str, change: impl FnOnce(&mut T)) -> String {
-    let reread =
-        |json: &RawValue| serde_json::to_string(&serde_json::from_str::<T>(json.get()).ok()?).ok();
     let mut value = serde_json::from_str(stored).unwrap();
-    let column = StoredJson {
-        column: 0,
-        stored: stored.into(),
-        loaded: serde_json::to_vec(&value).unwrap(),
-    };
+    let loaded = serde_json::value::to_raw_value(&value).unwrap();
     change(&mut value);
     let new = serde_json::value::to_raw_value(&value).unwrap();
-    column
-        .merge(&new, &reread, &reread)
-        .unwrap_or(new)
+    let texts = [serde_json::from_str(stored).unwrap(), &*loaded, &*new];
+    JsonType::of::<T>()
+        .merge(texts, Identity::InPlace)
         .to_string()
 }
 
@@ -53,14 +47,14 @@ fn removed_keys_stay_removed() {
         item.id = None;
         item.by_name.remove("a");
     });
-    assert_eq!(saved, r#"{"name":"","by_name":{"b":{"name":"","x":2}}}"#);
+    assert_eq!(saved, r#"{"name":"","by_name":{"b":{"x": 2}}}"#);
 }
 
 #[test]
 fn a_set_in_another_order_loses_the_right_element() {
     let stored = r#"[{"name": "b", "x": 1}, {"name": "a", "x": 2}]"#;
     let saved = save(stored, |set: &mut BTreeSet<Item>| drop(set.pop_first()));
-    assert_eq!(saved, r#"[{"name":"b"}]"#);
+    assert_eq!(saved, r#"[{"name": "b", "x": 1}]"#);
 }
 
 #[test]

@@ -5,13 +5,12 @@
 
 use std::cell::RefCell;
 use std::collections::HashMap;
-use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use serde_json::Value;
 use serde_json::value::RawValue;
 
 use super::retired::addresses;
-use super::{Entries, MAX_TRIALS, Reread, unordered};
+use super::{Entries, JsonType, MAX_TRIALS, gives};
 
 /// The keys of both objects, and whether the first value may be a changed tag.
 type Shape = ([Vec<String>; 2], bool);
@@ -19,24 +18,31 @@ type Shape = ([Vec<String>; 2], bool);
 pub(super) struct Variants<'a> {
     /// The whole loaded and new text.
     texts: [&'a RawValue; 2],
-    reread: Reread<'a>,
-    reread_buffered: Reread<'a>,
+    ty: JsonType,
     /// Objects of one shape share their trials, so a long list needs only a few.
     known: RefCell<HashMap<Shape, bool>>,
+    /// Whether the first of these keys is a tag.
+    tags: RefCell<HashMap<Vec<String>, bool>>,
 }
 
 impl<'a> Variants<'a> {
-    pub(super) fn new(
-        texts: [&'a RawValue; 2],
-        reread: Reread<'a>,
-        reread_buffered: Reread<'a>,
-    ) -> Self {
+    pub(super) fn new(texts: [&'a RawValue; 2], ty: JsonType) -> Self {
         Self {
             texts,
-            reread,
-            reread_buffered,
+            ty,
             known: RefCell::default(),
+            tags: RefCell::default(),
         }
+    }
+
+    /// Whether the first value of an object in the new text is the tag of an enum.
+    pub(super) fn begins_with_tag(&self, object: &Entries<'_>) -> bool {
+        let keys = object.0.iter().map(|(key, _)| key.clone()).collect();
+        let first = object.0.first().filter(|(_, value)| is_name(value));
+        first.is_some_and(|(_, first)| {
+            let mut tags = self.tags.borrow_mut();
+            *tags.entry(keys).or_insert_with(|| self.is_tag(first))
+        })
     }
 
     /// `objects` are parts of the loaded and of the new text.
@@ -44,14 +50,9 @@ impl<'a> Variants<'a> {
         let [Some(loaded), Some(new)] = objects.map(Entries::of) else {
             return false;
         };
-        // serde writes the tag first. A text such as "1" could be a number.
+        // serde writes the tag first.
         let tag = loaded.0.first().zip(new.0.first()).and_then(|(old, new)| {
-            let is_name = new
-                .1
-                .get()
-                .strip_prefix('"')?
-                .starts_with(char::is_alphabetic);
-            (is_name && old.0 == new.0 && old.1.get() != new.1.get()).then_some(new.1)
+            (is_name(new.1) && old.0 == new.0 && old.1.get() != new.1.get()).then_some(new.1)
         });
         let entries = [&loaded, &new];
         let keys = entries.map(|all| Vec::from_iter(all.0.iter().map(|(key, _)| key.clone())));
@@ -85,7 +86,7 @@ impl<'a> Variants<'a> {
             let object = format!("{{{}}}", Vec::from_iter(entries).join(","));
             let text = self.texts[side];
             gives(
-                self.reread,
+                self.ty.reread,
                 &replace(text, objects[side], &object),
                 text.get(),
             )
@@ -100,10 +101,10 @@ impl<'a> Variants<'a> {
         let new = self.texts[1];
         let other_text = replace(new, value, r#""?""#);
         // A panic at an invalid value must not end the process.
-        cfg!(panic = "unwind") && !gives(self.reread, &other_text, &other_text)
-            && (0..MAX_TRIALS).any(|index| gives(self.reread_buffered, &replace(new, value, &index.to_string()), new.get()))
+        cfg!(panic = "unwind") && !gives(self.ty.reread, &other_text, &other_text)
+            && (0..MAX_TRIALS).any(|index| gives(self.ty.reread_buffered, &replace(new, value, &index.to_string()), new.get()))
             // A lenient field turns each invalid value into its default.
-            && !gives(self.reread_buffered, &replace(new, value, "-1"), new.get())
+            && !gives(self.ty.reread_buffered, &replace(new, value, "-1"), new.get())
     }
 }
 
@@ -114,9 +115,8 @@ fn replace(text: &RawValue, part: &RawValue, with: &str) -> String {
     text
 }
 
-/// Whether the type turns `json` into `expected`. A `Deserialize` by hand can panic at an invalid value.
-fn gives(reread: Reread<'_>, json: &str, expected: &str) -> bool {
-    let is_same =
-        || Some(unordered(&reread(serde_json::from_str(json).ok()?)?)? == unordered(expected)?);
-    matches!(catch_unwind(AssertUnwindSafe(is_same)), Ok(Some(true)))
+/// A text such as "1" could be a number.
+fn is_name(value: &RawValue) -> bool {
+    let text = value.get().strip_prefix('"');
+    text.is_some_and(|text| text.starts_with(char::is_alphabetic))
 }

@@ -16,7 +16,9 @@ on_each_database!(
     a_running_release_survives_the_removal_of_columns_that_it_lacks,
     #[ci(all)]
     a_missing_version_is_added_with_a_default,
+    #[ci(all)]
     a_renamed_field_is_pointed_to_its_column,
+    a_column_of_another_type_is_no_former_name,
     a_missing_key_gets_no_statement,
 );
 
@@ -213,10 +215,23 @@ async fn problems_after<DB: Db>(fixture: &Fixture<DB>, change: &str) -> Vec<Stri
 async fn a_renamed_field_is_pointed_to_its_column<DB: Db>(fixture: Fixture<DB>) {
     let problems = problems_after(&fixture, "ALTER TABLE tour RENAME COLUMN remark TO note").await;
     assert_eq!(problems.len(), 1, "{problems:#?}");
-    let (advice, sql) = problems[0].split_once('\n').unwrap();
-    for words in ["no field has `note`", "renamed a field", "column = "] {
+    let advice = &problems[0];
+    for words in [
+        "`note` is not the former name of `remark`",
+        "renamed a field",
+        "column = ",
+    ] {
         assert!(advice.contains(words), "{advice}");
     }
+    assert!(!advice.contains("ALTER"), "{advice}");
+}
+
+async fn a_column_of_another_type_is_no_former_name<DB: Db>(fixture: Fixture<DB>) {
+    let change = "ALTER TABLE tour DROP COLUMN remark; ALTER TABLE tour ADD COLUMN stars bigint";
+    let problems = problems_after(&fixture, change).await;
+    assert_eq!(problems.len(), 1, "{problems:#?}");
+    let (advice, sql) = problems[0].split_once('\n').unwrap();
+    assert!(advice.contains("no field has `stars`"), "{advice}");
     if is_postgres::<DB>() {
         assert_eq!(sql, r#"ALTER TABLE "tour" ADD COLUMN "remark" text;"#);
     }

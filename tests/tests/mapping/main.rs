@@ -24,6 +24,7 @@ mod if_match;
 mod json_keys;
 mod json_values;
 mod json_variants;
+mod local_ids;
 mod maps;
 mod models;
 mod money;

@@ -153,7 +153,9 @@ impl<DB: Backend> Check<'_, DB> {
                     .map(String::as_str)
                     .chain(archive),
             );
-            let is_complete = self.has_columns(part, stored, &fields, wanted, statements.next());
+            let is_complete = self
+                .has_columns(connection, part, stored, &fields, wanted, statements.next())
+                .await?;
             self.check_types(connection, table, stored, &fields).await?;
             if !is_complete || fields.is_empty() {
                 continue;
@@ -178,21 +180,22 @@ impl<DB: Backend> Check<'_, DB> {
         Ok(())
     }
 
-    fn has_columns(
+    async fn has_columns(
         &mut self,
+        connection: &mut DB::Connection,
         part: usize,
         stored: &StoredTable,
         fields: &[(&str, &ColumnType<DB>)],
         mut wanted: Vec<&str>,
         sql: Option<String>,
-    ) -> bool {
+    ) -> SqlResult<bool> {
         let table = self.mapping.table(part);
         let mut unmapped = Vec::from_iter(stored.columns.iter().map(|column| &column.name));
         unmapped.retain(|name| !wanted.iter().any(|own| DB::is_same_column(own, name)));
         let mut seen = BTreeSet::new();
         wanted.retain(|name| stored.column::<DB>(name).is_none() && seen.insert(*name));
         if wanted.is_empty() {
-            return true;
+            return Ok(true);
         }
         let (subject, columns) = (self.subject(table), list(&wanted));
         let create = match sql.filter(|sql| !sql.is_empty()) {
@@ -203,9 +206,16 @@ impl<DB: Backend> Check<'_, DB> {
             let field = fields.iter().find(|(own, _)| own == name);
             add_column(self.mapping, part, name, field.map(|(_, ty)| *ty))
         });
+        let statements = Option::<Vec<_>>::from_iter(statements);
+        let mut new_fields = fields.to_vec();
+        new_fields.retain(|(name, _)| wanted.contains(name) && *name != self.mapping.version);
+        let renamed = find_renamed(connection, table, stored, &new_fields, &unmapped).await?;
         // A view has no indexes.
-        let add = match (Option::<Vec<_>>::from_iter(statements), &stored.indexes) {
-            (Some(all), Some(_)) => format!("add them in a migration:\n{}", all.join("\n")),
+        let add = match (renamed, statements, &stored.indexes) {
+            (Some((old, new)), ..) => format!(
+                "add them, but only if `{old}` is not the former name of `{new}`, because a new column lacks its values"
+            ),
+            (None, Some(all), Some(_)) => format!("add them in a migration:\n{}", all.join("\n")),
             _ => "add them".to_owned(),
         };
         let mut missing = format!("{subject} has no column(s) {columns}");
@@ -231,7 +241,7 @@ impl<DB: Backend> Check<'_, DB> {
                  child's field, or with `parent`, `position` or `order_by` on the aggregate's field. Otherwise, {add}"
             ),
         });
-        false
+        Ok(false)
     }
 
     async fn check_types(
@@ -442,4 +452,25 @@ fn list(columns: &[impl AsRef<str>]) -> String {
         .map(|name| format!("`{}`", name.as_ref()))
         .collect();
     quoted.join(", ")
+}
+
+/// A column without a field, and a field without a column that could be loaded from it.
+async fn find_renamed<'a, DB: Backend>(
+    connection: &mut DB::Connection,
+    table: &Table,
+    stored: &StoredTable,
+    new_fields: &[(&'a str, &ColumnType<DB>)],
+    unmapped: &[&'a String],
+) -> SqlResult<Option<(&'a str, &'a str)>> {
+    for &(new, ty) in new_fields {
+        for old in unmapped {
+            if DB::mismatches(connection, table, stored, &[(old, ty)])
+                .await?
+                .is_empty()
+            {
+                return Ok(Some((old, new)));
+            }
+        }
+    }
+    Ok(None)
 }

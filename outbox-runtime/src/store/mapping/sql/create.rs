@@ -148,7 +148,10 @@ impl<'a, DB: Values> Tables<'a, DB> {
             definition.add(archive, DB::TIME_TYPE.to_owned());
         }
         definition.prepare_indexes::<DB>();
-        let mut sql = String::new();
+        let remarks = mapping
+            .fields_of(part)
+            .filter_map(|below| self.remark_on_local_id(part, below));
+        let mut sql = String::from_iter(remarks);
         if let (Some(IdSource::Sequence(name)), false) = (table.id_source, DB::IDENTITY.is_empty())
         {
             let _ = writeln!(
@@ -190,6 +193,29 @@ impl<'a, DB: Values> Tables<'a, DB> {
             );
         }
         sql
+    }
+
+    /// The comment on an entity whose children refer to it without its owner. No key then lets two owners have the same
+    /// id, because their rows in `below` would be equal.
+    fn remark_on_local_id(&self, part: usize, below: usize) -> Option<String> {
+        let entity = (part > 0).then(|| self.mapping.child(part))?;
+        let (below, ids) = (self.mapping.child(below), &entity.table.columns.ids);
+        let is_referenced =
+            |names: &[String]| names.iter().all(|name| below.references.contains(name));
+        let is_global = entity.table.id_source.is_some()
+            || ids.iter().any(|id| self.types[&(part, &**id)].is_uuid());
+        if is_global || !is_referenced(ids) || is_referenced(entity.foreign_key()) {
+            return None;
+        }
+        let own = below.foreign_key().rchunks(ids.len().max(1)).next()?;
+        Some(format!(
+            "/* In this table, `{}` must be unique across all aggregates, because the rows of `{}` refer to it. If it is \
+             unique only within its owner, write `parent = {:?}` on the field `{}`, and print the tables again. */\n",
+            below.references.join(", "),
+            below.table,
+            [entity.foreign_key(), own].concat(),
+            below.field,
+        ))
     }
 
     fn root(&self) -> Definition<'a> {

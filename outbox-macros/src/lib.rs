@@ -50,7 +50,7 @@ use self::output::expand;
 /// |---|---|---|
 /// | `version = 1` | The schema version, from 1. Increase it when the fields change. | required |
 /// | `name = "order.paid"` | The event's name in messages. | the type's name |
-/// | `key = "{order_id}:paid"` | The business key. An event with the same key can't be stored twice. Placeholders are fields of the event, such as `{order_id}`, `{customer.id}` or `{0}`. Write `{{` and `}}` for literal braces. | none |
+/// | `key = "{order_id}:paid"` | The business key. An event with the same key can't be stored twice. Placeholders are fields of the event, such as `{order_id}`, `{customer.id}` or `{0}`. Write `{{` and `}}` for literal braces. A time with an offset needs `offset_in_key`. | none |
 /// | `unique_across_tenants` | No two tenants have the same business key, so it needs no tenant. | off |
 /// | `upcast_from = OrderPaidV1` | The type of the previous version. Its payloads are converted with `From<OrderPaidV1>`. | none |
 /// | `serde = custom` | You implement `Serialize` and `Deserialize` yourself. | derived |
@@ -152,7 +152,7 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 ///
 /// | key | meaning |
 /// |---|---|
-/// | `id` | The aggregate's id. Default: the field named `id`. |
+/// | `id` | The aggregate's id. A time with an offset needs `offset_in_key` on the struct. Default: the field named `id`. |
 /// | `root` | The `AggregateRoot`: the version and the raised events. Default: the field of this type. Its column is `version`. |
 /// | `json` | Stores the field as JSON, in one column. |
 /// | `embed` | Stores a `#[value_object]`, or an `Option` of one, in one column for each of its fields. `prefix = "price_"` sets the prefix of their names. Default: the field's name and `_`. On the id, it maps a composite key, by default without a prefix. |
@@ -243,7 +243,7 @@ pub fn entity(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// between them. With `children`, a newtype around a list can be the type of a field with `children`.
 ///
 /// A newtype or an enum without data is one column, and needs no `embed`. An enum with data also has one for each field name.
-/// `rename_all` on the enum and `rename = "..."` on a variant set the labels. `stored_as = i32` stores the discriminant instead.
+/// `rename_all` on the enum and `rename = "..."` on a variant set the labels. `stored_as = i32` stores the discriminant instead, which each variant must declare.
 /// On a newtype, `stored_as = i32` names the column's type. A load calls its `TryFrom<i32>`, and a save `From` on a clone.
 #[proc_macro_attribute]
 pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
@@ -285,7 +285,7 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 ///
 /// | key | meaning | default |
 /// |---|---|---|
-/// | `key = "{message_id}"` | The idempotency key. Messages with the same key are duplicates for this consumer. | required |
+/// | `key = "{message_id}"` | The idempotency key. Messages with the same key are duplicates for this consumer. A time with an offset, here or in `of`, needs `offset_in_key`. | required |
 /// | `consumer = "inventory.reserve-stock"` | The consumer's name in the inbox. To change it, use `renamed_from`. | the function's name |
 /// | `renamed_from = "old-name"` | The former name of the consumer, or an array of them. The consumer keeps its keys and parked messages. | none |
 /// | `shared_key` | Different events are meant to have the same key, and only the first one has an effect. Without it, the others become dead letters. | off |
@@ -437,7 +437,7 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 ///
 /// | key | meaning | default |
 /// |---|---|---|
-/// | `id = OrderId` | The type of the saga's id. | required |
+/// | `id = OrderId` | The type of the saga's id. A time with an offset needs `offset_in_key`. | required |
 /// | `events(A, B)` | The events that the saga can raise, including compensations. | none |
 /// | `version = 2` | The version of the stored state. | 1 |
 /// | `upcast_from = FulfilmentV1` | The state of the previous version: a struct with `#[saga(id = ..)]` and no methods. Implement `From` to convert it. | none |

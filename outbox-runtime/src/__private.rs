@@ -11,6 +11,7 @@ pub mod facts;
 mod failure;
 mod fields;
 mod key;
+mod key_offset;
 mod root_traits;
 mod saga;
 mod saga_checks;
@@ -91,6 +92,7 @@ pub use self::key::{
     KeyField, KeyPart, KeyValue, MaybePart, PresentKeyValue, PresentPart, key_with_values,
     write_key,
 };
+pub use self::key_offset::{IdParts, KeyType, KeyTypeDefaults, WithoutOffset, is_with_offset};
 pub use self::saga::{saga_handler, saga_timeouts};
 pub use self::saga_checks::{
     AddFieldOrCorrelateAttribute, CorrelationField, DeclaredEvent, MethodsOf, NotAnEvent,
@@ -104,6 +106,7 @@ pub use self::signature::{
 pub use self::stored_as::StoredAs;
 pub use self::transaction_end::TransactionEnd;
 pub use crate::__handler_entries as handler_entries;
+pub use crate::__has_offset as has_offset;
 pub use crate::__with_mysql as with_mysql;
 pub use crate::store::Stores;
 pub use outbox_macros::{__id_without_duplicates, add_external_call_to_this_function};

@@ -60,6 +60,7 @@ const DESCRIBED: &[(&str, &str, &str)] = &[
 ];
 
 const STARTUP: &str = "they turn off a startup check";
+const SAME_KEYS: &str = "it changes no stored key";
 
 /// An attribute, its other arguments, and why they need no rule of their own.
 const OTHERS: &[(&str, &str, &str)] = &[
@@ -69,6 +70,10 @@ const OTHERS: &[(&str, &str, &str)] = &[
         "they change only the code",
     ),
     ("aggregate", "unordered", "it turns off a check"),
+    ("aggregate", "offset_in_key", SAME_KEYS),
+    ("domain_event", "offset_in_key", SAME_KEYS),
+    ("idempotent_handler", "offset_in_key", SAME_KEYS),
+    ("saga", "offset_in_key", SAME_KEYS),
     ("domain_event", "standalone", STARTUP),
     ("external_call", "without_handler", STARTUP),
     ("saga", "unordered without_methods", STARTUP),

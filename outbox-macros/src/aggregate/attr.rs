@@ -21,6 +21,7 @@ const SYNTAX: Syntax = Syntax {
         "persistence = custom",
         "require_event",
         "stored_copy",
+        "offset_in_key",
         "unordered",
         "crate = \"::outbox_runtime\"",
     ],
@@ -86,6 +87,8 @@ pub(super) struct AggregateAttribute {
     pub(super) requires_event: bool,
     pub(super) has_stored_copy: bool,
     pub(super) is_unordered: bool,
+    /// Whether the attribute has `offset_in_key`.
+    pub(super) allows_offset: bool,
     pub(super) runtime: RuntimePath,
 }
 
@@ -136,6 +139,7 @@ impl AggregateAttribute {
             requires_event: requires_event.is_some(),
             has_stored_copy: arguments.flag("stored_copy").is_some(),
             is_unordered: arguments.flag("unordered").is_some(),
+            allows_offset: arguments.flag("offset_in_key").is_some(),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }
     }

@@ -7,6 +7,7 @@ use syn::spanned::Spanned;
 use crate::item::{error_span, unraw};
 use crate::output::{describe, describe_skipped, register};
 use crate::runtime_path::RuntimePath;
+use crate::template::refuse_offset_in_id;
 
 use super::model::Aggregate;
 use super::persist::{functions, persist};
@@ -47,6 +48,11 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
         }
     };
     let raised = (!aggregate.events.is_empty()).then(|| register(runtime, raised));
+    // The text of the id is the ordering key of the aggregate's events.
+    let offset = (!aggregate.allows_offset).then(|| {
+        let id = quote!(<#ident as #runtime::Aggregate>::Id);
+        refuse_offset_in_id(&id, aggregate.id.ty.span(), runtime)
+    });
     let code = quote! {
         #[automatically_derived]
         impl #runtime::Aggregate for #ident {
@@ -73,6 +79,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
             #stored_copy
         }
 
+        #offset
         #(#raises)*
         #persist
         #registration

@@ -13,6 +13,8 @@ pub(super) struct Aggregate {
     pub(super) events: Vec<Type>,
     pub(super) requires_event: bool,
     pub(super) is_unordered: bool,
+    /// Whether the attribute has `offset_in_key`.
+    pub(super) allows_offset: bool,
     pub(super) id: Column,
     pub(super) root: Ident,
     /// With `stored_copy`, all fields except the root.

@@ -60,6 +60,7 @@ pub(super) fn validate(
     Some(Aggregate {
         requires_event: attribute.requires_event,
         is_unordered: attribute.is_unordered,
+        allows_offset: attribute.allows_offset,
         copied: attribute.has_stored_copy.then(|| copied.cloned().collect()),
         ident: item.ident.clone(),
         type_name: attribute

@@ -14,6 +14,7 @@ const SYNTAX: Syntax = Syntax {
         "version = 1",
         "name = \"order.placed\"",
         "key = \"{order_id}:paid\"",
+        "offset_in_key",
         "unique_across_tenants",
         "upcast_from = OrderPlacedV1",
         "serde = custom",
@@ -29,10 +30,11 @@ const SYNTAX: Syntax = Syntax {
 };
 
 /// The keys that describe what is stored.
-const OF_ONE_EVENT: [&str; 7] = [
+const OF_ONE_EVENT: [&str; 8] = [
     "version",
     "name",
     "key",
+    "offset_in_key",
     "unique_across_tenants",
     "upcast_from",
     "serde",
@@ -45,6 +47,8 @@ pub(super) struct EventAttribute {
     pub(super) is_version_missing: bool,
     pub(super) name: Option<LitStr>,
     pub(super) key: Option<LitStr>,
+    /// Whether the attribute has `offset_in_key`.
+    pub(super) allows_offset: bool,
     pub(super) is_unique_across_tenants: bool,
     pub(super) upcast_from: Option<Type>,
     pub(super) custom_serde: bool,
@@ -59,13 +63,17 @@ impl EventAttribute {
         let arguments = Arguments::parse(tokens, &SYNTAX, diagnostics);
         let string = |key: &str| arguments.get(key)?.string(diagnostics);
         let unique = arguments.flag("unique_across_tenants");
+        let offset = arguments.flag("offset_in_key");
         let is_transparent = arguments.flag("transparent").is_some();
         if is_transparent {
             if let Some(key) = OF_ONE_EVENT.iter().find_map(|key| arguments.flag(key)) {
                 diagnostics.error(key, format!("a transparent enum is not stored itself; write only `#[domain_event(transparent)]` here, and `{key}` on the events that it wraps"));
             }
-        } else if let Some(flag) = unique.filter(|_| arguments.is_missing("key")) {
-            diagnostics.error(flag, "`unique_across_tenants` describes a business key; add `key = \"..\"`, or remove it");
+        } else if let Some(flag) = unique.or(offset).filter(|_| arguments.is_missing("key")) {
+            diagnostics.error(
+                flag,
+                format!("`{flag}` describes a business key; add `key = \"..\"`, or remove it"),
+            );
         }
         Self {
             is_transparent,
@@ -77,6 +85,7 @@ impl EventAttribute {
             is_version_missing: arguments.is_missing("version"),
             name: string("name"),
             key: string("key"),
+            allows_offset: offset.is_some(),
             upcast_from: arguments
                 .get("upcast_from")
                 .and_then(|argument| argument.ty(diagnostics)),

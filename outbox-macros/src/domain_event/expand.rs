@@ -3,12 +3,12 @@
 use proc_macro2::{Ident, Span, TokenStream};
 use quote::{ToTokens, quote, quote_spanned};
 use syn::spanned::Spanned;
-use syn::{Item, Type};
+use syn::{Item, LitStr, Type};
 
 use crate::item::{error_span, serde_defaults, unraw};
 use crate::output::{describe, option, register};
 use crate::runtime_path::RuntimePath;
-use crate::template::{access, fill, member};
+use crate::template::{access, fill, member, refuse_offsets};
 
 use super::model::{Event, EventKey};
 use super::stored_enum;
@@ -21,6 +21,8 @@ pub(super) fn expand(event: &Event, item: &Item, runtime: &RuntimePath) -> Token
         ..
     } = event;
     let business_key = event.key.as_ref().map(|key| business_key(key, runtime));
+    let checked_key = event.key.as_ref().filter(|_| !event.allows_offset);
+    let offsets = checked_key.map(|key| offsets(ident, key, runtime));
     let upcast = event.upcast_from.as_ref().map(|old| upcast(old, runtime));
     let assertions = event
         .upcast_from
@@ -49,6 +51,7 @@ pub(super) fn expand(event: &Event, item: &Item, runtime: &RuntimePath) -> Token
             #upcast
             #business_key
         }
+        #offsets
         #assertions
         #registration
         #in_variants
@@ -77,12 +80,7 @@ fn business_key(key: &EventKey, runtime: &RuntimePath) -> TokenStream {
             .zip(&bindings)
             .find(|(field, _)| **field == first)
             .map(|(_, binding)| binding);
-        if rest.is_empty() {
-            binding.to_token_stream()
-        } else {
-            let rest = access(rest, &key.literal);
-            quote!(&#binding #rest)
-        }
+        field_of(&binding, rest, &key.literal)
     });
     let arms = key
         .patterns
@@ -102,6 +100,28 @@ fn business_key(key: &EventKey, runtime: &RuntimePath) -> TokenStream {
             text.map(|text| #runtime::key_with_values(text, #without_values))
         }
     }
+}
+
+/// A field can have another type in each variant.
+fn offsets(ident: &Ident, key: &EventKey, runtime: &RuntimePath) -> TokenStream {
+    refuse_offsets(&key.template, &key.literal, |path| {
+        let (first, rest) = path.split_first()?;
+        let (first, patterns) = (member(first, &key.literal), &key.patterns);
+        let binding = Ident::new("field", Span::mixed_site());
+        let value = field_of(&binding, rest, &key.literal);
+        Some(
+            quote!(#(#runtime::has_offset!(#ident, #patterns { #first: #binding, .. } => #value))||*),
+        )
+    })
+}
+
+/// A reference to the field at `path` in `binding`, which is a reference.
+fn field_of(binding: &impl ToTokens, path: &[String], literal: &LitStr) -> TokenStream {
+    if path.is_empty() {
+        return binding.to_token_stream();
+    }
+    let path = access(path, literal);
+    quote!(&#binding #path)
 }
 
 /// The fields in the template, without duplicates.

@@ -13,6 +13,7 @@ use quote::quote;
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
+use crate::item::EnumAttribute;
 use crate::{fallback, output};
 
 use self::attr::EventAttribute;
@@ -24,6 +25,15 @@ pub(crate) fn domain_event(arguments: TokenStream, tokens: TokenStream) -> Token
     };
     let diagnostics = Diagnostics::new();
     let attribute = EventAttribute::read(arguments, &diagnostics);
+    let on_enum = EnumAttribute {
+        name: "domain_event",
+        derives_serde: !attribute.is_transparent && !attribute.custom_serde,
+        remedy: match attribute.is_transparent {
+            true => "remove it, because only the event that the variant wraps is stored",
+            false => "remove it, because `Serialize` alone decides how the event is stored",
+        },
+    };
+    on_enum.check_variants(&mut item, &diagnostics);
     if attribute.is_transparent {
         return transparent::generate(item, &attribute.runtime, diagnostics);
     }

@@ -11,6 +11,8 @@ pub(super) struct Event {
     pub(super) name: String,
     pub(super) version: u32,
     pub(super) key: Option<EventKey>,
+    /// Whether the attribute has `offset_in_key`.
+    pub(super) allows_offset: bool,
     pub(super) is_unique_across_tenants: bool,
     pub(super) is_standalone: bool,
     pub(super) upcast_from: Option<Type>,
@@ -20,6 +22,6 @@ pub(super) struct Event {
 pub(super) struct EventKey {
     pub(super) literal: LitStr,
     pub(super) template: Template,
-    /// The patterns to match: `Self`, or each `Self::Variant` of an enum.
+    /// The patterns to match: the struct, or each variant of an enum.
     pub(super) patterns: Vec<TokenStream>,
 }

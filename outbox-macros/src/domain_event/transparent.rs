@@ -67,7 +67,8 @@ fn validate(item: &Item, diagnostics: &Diagnostics) -> Option<(Ident, Vec<Wrappe
              `#[domain_event(version = 1)]`"
         );
         diagnostics.error(name, message);
-    } else if let Some(attribute) = attribute_on_variant(item) {
+    } else if let Some(attribute) = attribute_on_variant(item).or_else(|| attribute_on_field(item))
+    {
         diagnostics.error(
             attribute,
             "a variant has no name or version of its own; move `#[domain_event]` to the type that it wraps",
@@ -80,6 +81,12 @@ fn validate(item: &Item, diagnostics: &Diagnostics) -> Option<(Ident, Vec<Wrappe
 /// The first `#[domain_event]` on a variant.
 pub(super) fn attribute_on_variant(item: &ItemEnum) -> Option<&Attribute> {
     let mut attributes = item.variants.iter().flat_map(|variant| &variant.attrs);
+    attributes.find(|attribute| attribute.path().is_ident("domain_event"))
+}
+
+fn attribute_on_field(item: &ItemEnum) -> Option<&Attribute> {
+    let fields = item.variants.iter().flat_map(|variant| &variant.fields);
+    let mut attributes = fields.flat_map(|field| &field.attrs);
     attributes.find(|attribute| attribute.path().is_ident("domain_event"))
 }
 

@@ -61,6 +61,7 @@ pub(super) fn validate(
         ident: shape.ident.clone(),
         version: attribute.version?,
         key,
+        allows_offset: attribute.allows_offset,
         is_unique_across_tenants: attribute.is_unique_across_tenants,
         is_standalone: attribute.is_standalone,
         upcast_from: attribute.upcast_from.clone(),
@@ -137,12 +138,13 @@ fn key(literal: &LitStr, shape: Option<&Shape<'_>>, diagnostics: &Diagnostics) -
             diagnostics.error(literal, unknown_placeholder(first, &known, shape));
         }
     }
+    let ident = shape.ident;
     let patterns = shape
         .variants
         .iter()
         .map(|(variant, _)| match variant {
-            Some(variant) => quote!(Self::#variant),
-            None => quote!(Self),
+            Some(variant) => quote!(#ident::#variant),
+            None => quote!(#ident),
         })
         .collect();
     Some(EventKey {

@@ -8,13 +8,33 @@ use syn::{Ident, Type};
 
 use crate::item::error_span;
 use crate::runtime_path::RuntimePath;
+use crate::template::{access, refuse_offsets};
 
+use super::check::Check;
 use super::expand::{key_has, reads_event};
 use super::model::Handler;
 
 pub(super) fn of(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     let (versions, key) = (versions(handler, runtime), key(handler, runtime));
-    quote!(#versions #key)
+    let offsets = (!handler.allows_offset).then(|| offsets(handler, runtime));
+    quote!(#versions #key #offsets)
+}
+
+/// Checks the key and the stream.
+fn offsets(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
+    let event = &handler.signature.event;
+    let check = |(template, literal)| {
+        refuse_offsets(template, literal, |path| {
+            let (_, rest) = path.split_first().filter(|(first, _)| *first == "event")?;
+            let fields = access(rest, literal);
+            Some(
+                quote!(#runtime::has_offset!(#runtime::Envelope<#event>, event => &event.event #fields)),
+            )
+        })
+    };
+    let key = (&handler.template, &handler.literal);
+    let stream = handler.check.as_ref().and_then(Check::stream);
+    [key].into_iter().chain(stream).map(check).collect()
 }
 
 /// A constant of the runtime's trait `EventSet`. rustc reports a type that is not an event once, on that type.

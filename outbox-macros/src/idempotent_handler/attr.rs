@@ -27,6 +27,7 @@ const SYNTAX: Syntax = Syntax {
         "failure_event = failed",
         "renamed_from = \"old-name\"",
         "shared_key",
+        "offset_in_key",
         "start = beginning",
         "sequence(of = \"{aggregate_id}\", late = skip)",
         "expires_after = \"10m\"",
@@ -95,6 +96,8 @@ pub(super) struct HandlerAttribute {
     /// Whether it is the `handler(..)` of an external call.
     pub(super) is_empty: bool,
     pub(super) is_key_shared: bool,
+    /// Whether the attribute has `offset_in_key`.
+    pub(super) allows_offset: bool,
     pub(super) is_unique_across_tenants: bool,
     pub(super) needs_tenant: bool,
     pub(super) grouped: Option<Ident>,
@@ -123,6 +126,7 @@ impl HandlerAttribute {
             is_key_missing: arguments.is_missing("key"),
             is_empty: false,
             is_key_shared: arguments.flag("shared_key").is_some(),
+            allows_offset: arguments.flag("offset_in_key").is_some(),
             is_unique_across_tenants: arguments.flag("unique_across_tenants").is_some(),
             needs_tenant: arguments.flag("without_tenant").is_none(),
             grouped: arguments.flag("grouped").cloned(),

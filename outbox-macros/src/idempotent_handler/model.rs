@@ -24,6 +24,8 @@ pub(super) struct Handler {
     pub(super) template: Template,
     /// Whether the attribute has `shared_key`.
     pub(super) is_key_shared: bool,
+    /// Whether the attribute has `offset_in_key`.
+    pub(super) allows_offset: bool,
     pub(super) is_unique_across_tenants: bool,
     pub(super) needs_tenant: bool,
     pub(super) is_grouped: bool,

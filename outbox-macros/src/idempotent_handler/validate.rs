@@ -98,6 +98,7 @@ pub(super) fn validate(
         renamed_from: attribute.renamed_from.clone(),
         start: attribute.start.clone(),
         is_key_shared: attribute.is_key_shared,
+        allows_offset: attribute.allows_offset,
         is_unique_across_tenants: attribute.is_unique_across_tenants,
         needs_tenant: attribute.needs_tenant,
         is_grouped: attribute.grouped.is_some(),

@@ -5,7 +5,7 @@ use quote::{format_ident, quote_spanned};
 use syn::punctuated::Punctuated;
 use syn::spanned::Spanned;
 use syn::{
-    Attribute, Expr, Field, Item, ItemStruct, Lit, Meta, MetaList, MetaNameValue, Token,
+    Attribute, Expr, Field, Item, ItemStruct, Lit, Meta, MetaList, MetaNameValue, Path, Token,
     parse_quote,
 };
 
@@ -125,15 +125,15 @@ fn replace_bare_id(item: &mut ItemStruct, own: &str, diagnostics: &Diagnostics) 
 }
 
 pub(super) fn derives_foreign(attribute: &Attribute) -> bool {
+    let derives = arguments_of(std::slice::from_ref(attribute), "derive");
+    !derives.iter().map(Meta::path).all(is_known_derive)
+}
+
+pub(super) fn is_known_derive(derive: &Path) -> bool {
     const KNOWN: &str =
         "Debug Clone Copy Default PartialEq Eq Hash PartialOrd Ord Serialize Deserialize";
-    let is_known = |derive: &Meta| {
-        let last = derive.path().segments.last();
-        last.is_some_and(|last| KNOWN.split(' ').any(|name| last.ident == name))
-    };
-    !arguments_of(std::slice::from_ref(attribute), "derive")
-        .iter()
-        .all(is_known)
+    let last = derive.segments.last();
+    last.is_some_and(|last| KNOWN.split(' ').any(|name| last.ident == name))
 }
 
 /// A warning for each `#[sqlx(rename)]` that differs from the column. It is no error, because `FromRow` can need it.

@@ -22,6 +22,7 @@ mod repeated;
 mod source;
 mod stored_struct;
 mod type_shape;
+mod variant_attributes;
 
 use proc_macro2::{Span, TokenStream};
 use syn::{Attribute, Field, Generics, Item, Meta, Type};
@@ -53,6 +54,7 @@ pub(crate) use repeated::expand_once;
 pub(crate) use source::Source;
 pub(crate) use stored_struct::stored_struct;
 pub(crate) use type_shape::{is_spelled_option, name_and_argument};
+pub(crate) use variant_attributes::EnumAttribute;
 
 /// The item's kind for error messages, such as "an enum".
 pub(crate) fn kind(item: &Item) -> &'static str {

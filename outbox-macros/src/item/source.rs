@@ -1,7 +1,7 @@
 //! Reads from the source file what a macro does not receive: the derives above it, and the imports around it.
 //!
-//! It only serves to avoid duplicate implementations. If anything is uncertain, there is no answer, and rustc reports
-//! the conflict. `docs/decisions/duplicate-derives.md` has the reasons.
+//! It serves to avoid duplicate implementations, and to find attributes that nothing reads. If anything is uncertain,
+//! there is no answer, and rustc reports the mistake. `docs/decisions/duplicate-derives.md` has the reasons.
 
 use proc_macro2::{Span, TokenStream, TokenTree};
 use syn::parse::Parser;
@@ -16,6 +16,10 @@ const MARKER: &str = "__outbox_position";
 
 /// Attributes that can't remove a derive or replace the item.
 const INERT: &str = "derive doc serde schemars sqlx cfg allow expect warn deny deprecated must_use non_exhaustive repr";
+
+pub(super) fn is_inert(attribute: &Attribute) -> bool {
+    INERT.split(' ').any(|name| attribute.path().is_ident(name))
+}
 
 /// The text of a file, split at a token.
 pub(crate) struct Source {
@@ -75,8 +79,6 @@ impl Scopes {
                 Err(_) => break,
             }
         }
-        let is_inert =
-            |attribute: &Attribute| INERT.split(' ').any(|name| attribute.path().is_ident(name));
         let derives = lists(&attributes, "derive").flat_map(paths);
         attributes.iter().all(is_inert).then(|| derives.collect())
     }

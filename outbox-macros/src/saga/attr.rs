@@ -17,6 +17,7 @@ const STATE: Syntax = Syntax {
     attribute: "saga",
     keys: &[
         "id = OrderId",
+        "offset_in_key",
         "events(StockWanted, PaymentWanted)",
         "version = 1",
         "upcast_from = FulfilmentV1",
@@ -95,6 +96,8 @@ const DEFAULT_WAIT_FOR_START: Duration = Duration::from_hours(24);
 pub(super) struct StateAttribute {
     pub(super) id: Option<Type>,
     pub(super) is_id_missing: bool,
+    /// Whether the attribute has `offset_in_key`.
+    pub(super) allows_offset: bool,
     pub(super) events: Vec<Type>,
     /// `None` after an error.
     pub(super) version: Option<u32>,
@@ -111,6 +114,7 @@ impl StateAttribute {
         Self {
             id: ty("id"),
             is_id_missing: arguments.is_missing("id"),
+            allows_offset: arguments.flag("offset_in_key").is_some(),
             events: arguments
                 .get("events")
                 .map(|argument| argument.events(diagnostics))

@@ -13,6 +13,7 @@ use crate::item::{
 };
 use crate::output;
 use crate::runtime_path::RuntimePath;
+use crate::template::refuse_offset_in_id;
 
 use super::attr::StateAttribute;
 
@@ -161,6 +162,9 @@ fn expand(ident: &Ident, item: &Item, attribute: &StateAttribute) -> TokenStream
             impl #runtime::SagaRaises<#event> for #ident {}
         }
     });
+    let checked_id = quote!(<#ident as #runtime::SagaState>::Id);
+    let offset =
+        (!attribute.allows_offset).then(|| refuse_offset_in_id(&checked_id, id.span(), runtime));
     let declaration = declaration(ident, item, attribute);
     quote! {
         #[automatically_derived]
@@ -174,6 +178,7 @@ fn expand(ident: &Ident, item: &Item, attribute: &StateAttribute) -> TokenStream
             };
             #upcast
         }
+        #offset
         #assertion
         #(#raises)*
         #declaration

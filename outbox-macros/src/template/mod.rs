@@ -5,6 +5,7 @@
 //! then it is clear where one value ends and the next one begins.
 
 mod expand;
+mod offset;
 
 use std::str::Chars;
 
@@ -13,6 +14,7 @@ use syn::LitStr;
 use crate::diagnostics::Diagnostics;
 
 pub(crate) use expand::{access, fill, member};
+pub(crate) use offset::{refuse_offset_in_id, refuse_offsets};
 
 /// A parsed template.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -209,11 +209,17 @@ fn composite_id(value_object: &ValueObject, runtime: &RuntimePath) -> TokenStrea
                 }
             }
         });
+    let fields = columns.iter().map(|column| &column.field);
     // `Option` has no `Display`, so a part can't be optional.
     quote! {
         #[automatically_derived]
         impl #runtime::CompositeId for #ident {
             const PARTS: ::core::primitive::usize = #count;
+        }
+
+        #[automatically_derived]
+        impl #runtime::IdParts for #ident {
+            const HAS_OFFSET: ::core::primitive::bool = #(#runtime::has_offset!(#ident, __id => &__id.#fields))||*;
         }
 
         #[automatically_derived]

@@ -15,10 +15,16 @@ use proc_macro2::TokenStream;
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
-use crate::item::{validate_own, warn_of_renames, without_field_attributes};
+use crate::item::{EnumAttribute, validate_own, warn_of_renames, without_field_attributes};
 use crate::{fallback, output};
 
 use self::attr::ValueObjectAttribute;
+
+const ON_ENUM: EnumAttribute = EnumAttribute {
+    name: "value_object",
+    derives_serde: false,
+    remedy: "remove it. To set the label in the column, write `#[value_object(rename = \"...\")]`, and update the stored rows",
+};
 
 pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> TokenStream {
     let mut item: Item = match syn::parse2(tokens.clone()) {
@@ -30,6 +36,7 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
     if attribute.wraps_children {
         return wrapper::expand(&item, &attribute.runtime, diagnostics);
     }
+    ON_ENUM.check_variants(&mut item, &diagnostics);
     let model = validate_own(&mut item, "value_object", &diagnostics, |item| {
         validate::validate(item, &attribute, &diagnostics)
     });

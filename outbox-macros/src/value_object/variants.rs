@@ -96,13 +96,24 @@ pub(super) fn check_integers(item: &ItemEnum, diagnostics: &Diagnostics) {
         .find(|variant| !matches!(variant.fields, syn::Fields::Unit))
     {
         diagnostics.error(&variant.fields, "an enum with data can't be stored as an integer; remove `stored_as`, or move the data out of the enum");
-    } else if let Some(rename) = attributes.find(|one| one.path().is_ident("value_object"))
+        return;
+    }
+    if let Some(rename) = attributes.find(|one| one.path().is_ident("value_object"))
         && diagnostics.is_empty()
     {
         diagnostics.error(
             rename,
             "`rename` has no effect on an enum that is stored as an integer; remove it",
         );
+    }
+    if let Some(variant) = item.variants.iter().find(|one| one.discriminant.is_none()) {
+        let name = &variant.ident;
+        let message = format!(
+            "`{name}` has no number, so a new variant before it would change the meaning of stored rows; write `= ..` \
+             after each variant. To keep the stored numbers, give a variant that of the previous one plus 1, and the \
+             first one 0"
+        );
+        diagnostics.error(name, message);
     }
 }
 

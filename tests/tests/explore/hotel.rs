@@ -127,7 +127,11 @@ async fn by_payment<DB: HotelDb>(_: Envelope<Paid>, uow: &mut UnitOfWork<'_, DB>
     issue(uow, 900).await
 }
 
-#[idempotent_handler(consumer = "time", key = "{event.payment}:{event.sent_at}")]
+#[idempotent_handler(
+    consumer = "time",
+    key = "{event.payment}:{event.sent_at}",
+    offset_in_key
+)]
 async fn by_time<DB: HotelDb>(_: Envelope<Paid>, uow: &mut UnitOfWork<'_, DB>) -> Result<()> {
     issue(uow, 900).await
 }

@@ -33,7 +33,7 @@ where
     Ok(())
 }
 
-#[idempotent_handler(consumer = "sql.time", key = "{event.sent_at}")]
+#[idempotent_handler(consumer = "sql.time", key = "{event.sent_at}", offset_in_key)]
 async fn by_time<DB: Backend>(
     event: Envelope<Paid>,
     uow: &mut UnitOfWork<'_, DB>,

@@ -116,7 +116,7 @@ pub(crate) async fn only_the_old(
     Err("an error of text".to_owned())
 }
 
-fn handler(consumer: &str) -> &'static HandlerRegistration {
+pub(crate) fn handler(consumer: &str) -> &'static HandlerRegistration {
     let mut found = HandlerRegistration::all().filter(|handler| handler.consumer == consumer);
     let handler = found.next().expect(consumer);
     assert!(found.next().is_none());

@@ -22,6 +22,10 @@ mod field_checks;
 mod handlers;
 mod hygiene;
 #[cfg(feature = "all-tests")]
+mod key_offsets;
+#[cfg(feature = "all-tests")]
 mod lints;
 mod storage;
+#[cfg(feature = "all-tests")]
+mod variant_attributes;
 mod wire_names;

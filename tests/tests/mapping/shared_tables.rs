@@ -22,7 +22,7 @@ on_each_database!(
 pub enum Rating {
     Hidden = -1,
     Plain = 10,
-    Featured,
+    Featured = 11,
 }
 
 #[value_object(children)]

@@ -129,7 +129,7 @@ pub(crate) const AGGREGATE_FIELD: Hints = &[
     ),
     ("rename", "write `column = \"...\"` to rename the column"),
     (
-        "require_event stored_copy",
+        "require_event stored_copy offset_in_key",
         "write it in `#[aggregate(...)]` on the struct",
     ),
     (

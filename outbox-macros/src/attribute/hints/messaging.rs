@@ -171,7 +171,7 @@ pub(crate) const CALL: Hints = &[
         "the burst is two requests and those of half a second; choose a `rate_limit` that leaves room for it",
     ),
     (
-        "key consumer versions start shared_key unique_across_tenants without_tenant",
+        "key consumer versions start shared_key offset_in_key unique_across_tenants without_tenant",
         "write it in the handler's `#[idempotent_handler]`, or in `handler(..)`",
     ),
     (
@@ -206,7 +206,7 @@ pub(crate) const SAGA_STATE: Hints = &[(
 )];
 
 pub(crate) const SAGA_IMPL: Hints = &[(
-    "id events version upcast_from without_methods",
+    "id offset_in_key events version upcast_from without_methods",
     "move it to `#[saga(...)]` on the struct",
 )];
 

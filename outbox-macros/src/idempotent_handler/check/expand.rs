@@ -2,8 +2,8 @@
 
 use proc_macro2::TokenStream;
 use quote::{quote, quote_spanned};
-use syn::Type;
 use syn::spanned::Spanned;
+use syn::{LitStr, Type};
 
 use crate::idempotent_handler::expand::{
     fill_from_message, open_event, optional_duration, reads_event,
@@ -11,10 +11,17 @@ use crate::idempotent_handler::expand::{
 use crate::item::error_span;
 use crate::output::option;
 use crate::runtime_path::RuntimePath;
+use crate::template::Template;
 
 use super::{Check, EventField, Sequence};
 
 impl Check {
+    /// The template in `of`.
+    pub(in crate::idempotent_handler) fn stream(&self) -> Option<(&Template, &LitStr)> {
+        let sequence = self.sequence.as_ref()?;
+        Some((&sequence.stream, &sequence.literal))
+    }
+
     /// `of` and `number` as one template, and whether the stream waits for gaps.
     pub(in crate::idempotent_handler) fn facts(&self) -> Option<(String, bool)> {
         let sequence = self.sequence.as_ref()?;

@@ -59,6 +59,10 @@ macro_rules! typed_id {
             }
         }
 
+        impl $crate::__private::IdParts for $name {
+            const HAS_OFFSET: ::core::primitive::bool = $crate::__has_offset!($inner, __id => __id);
+        }
+
         impl ::core::str::FromStr for $name {
             type Err = <$inner as ::core::str::FromStr>::Err;
 

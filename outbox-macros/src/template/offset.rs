@@ -17,7 +17,12 @@ pub(crate) fn refuse_offsets(
 ) -> TokenStream {
     let check = |path: &[String]| {
         let subject = format!("`{{{}}}`", path.join("."));
-        Some(refuse(&subject, literal.span(), &has_offset(path)?))
+        Some(refuse(
+            &subject,
+            "beside `key`",
+            literal.span(),
+            &has_offset(path)?,
+        ))
     };
     template.placeholders().filter_map(check).collect()
 }
@@ -29,13 +34,19 @@ pub(crate) fn refuse_offset_in_id(
     runtime: &RuntimePath,
 ) -> TokenStream {
     let condition = quote!(#runtime::has_offset!(#id, __id => __id));
-    refuse("this id", span, &condition)
+    refuse(
+        "this id",
+        "to the attribute of this struct",
+        span,
+        &condition,
+    )
 }
 
-fn refuse(subject: &str, span: Span, condition: &impl ToTokens) -> TokenStream {
+/// `place` is where the remedy belongs.
+fn refuse(subject: &str, place: &str, span: Span, condition: &impl ToTokens) -> TokenStream {
     let message = format!(
         "{subject} has a time with an offset, so the same instant can give different keys; if keys are already \
-         stored, add `offset_in_key` to the type's or function's attribute, which keeps them, and give each instant \
+         stored, add `offset_in_key` {place}, which keeps them, and give each instant \
          the same offset. Otherwise, use a time in UTC: chrono's `DateTime<Utc>`, time's `UtcDateTime` or jiff's \
          `Timestamp`"
     );

@@ -177,6 +177,13 @@ async fn a_required_column_needs_a_chosen_value<DB: Db>(fixture: Fixture<DB>) {
     // No default fits the required field of a value that only some rows have.
     let warned = Vec::from_iter(statements.iter().filter(|sql| sql.contains("`Option`")));
     assert!(matches!(warned[..], [sql] if sql.contains("guide_name")));
+    if is_postgres::<DB>() {
+        let optional = r#"ALTER TABLE "tour" ADD COLUMN "remark" text;"#;
+        assert!(
+            statements.iter().any(|sql| sql == optional),
+            "{statements:#?}"
+        );
+    }
 }
 
 async fn a_running_release_survives_the_removal_of_columns_that_it_lacks<DB: Db>(
@@ -227,14 +234,15 @@ async fn a_renamed_field_is_pointed_to_its_column<DB: Db>(fixture: Fixture<DB>) 
 }
 
 async fn a_column_of_another_type_is_no_former_name<DB: Db>(fixture: Fixture<DB>) {
-    let change = "ALTER TABLE tour DROP COLUMN remark; ALTER TABLE tour ADD COLUMN stars bigint";
+    let change = "ALTER TABLE tour DROP COLUMN fare_cents; ALTER TABLE tour ADD COLUMN motto text";
     let problems = problems_after(&fixture, change).await;
     assert_eq!(problems.len(), 1, "{problems:#?}");
     let (advice, sql) = problems[0].split_once('\n').unwrap();
-    assert!(advice.contains("no field has `stars`"), "{advice}");
-    if is_postgres::<DB>() {
-        assert_eq!(sql, r#"ALTER TABLE "tour" ADD COLUMN "remark" text;"#);
-    }
+    assert!(advice.contains("no field has `motto`"), "{advice}");
+    assert!(
+        sql.starts_with("ALTER TABLE") && sql.contains("fare_cents"),
+        "{sql}"
+    );
 }
 
 /// A new column for the owner would separate all stored children from their aggregates.

@@ -61,7 +61,7 @@ where
     let random = fixture.outbox.table_sql::<random::Course>();
     let tables = fixture.outbox.table_sql::<local::Course>();
     assert!(
-        !random.contains("/*") && !tables.contains("/*"),
+        !random.contains("parent") && !tables.contains("parent"),
         "{random}{tables}"
     );
     fixture.run_sql(&tables).await;

@@ -44,7 +44,6 @@ pub use serde;
 pub use serde as on_conflict_remove_your_derive_of;
 pub use sqlx;
 
-pub use crate::app::checks::order::RaisedEvents;
 pub use crate::app::checks::unreachable::{EventsInVariants, StandaloneEvent, TransparentEnum};
 pub use crate::app::checks::unused::{DeclaredCall, DeclaredSaga};
 pub use crate::domain::{
@@ -59,12 +58,13 @@ pub use crate::handler::{
     Lookup, OnUnknown, Request, RequestError, RequestResult, Start, State, StateRequirement,
     States,
 };
-pub use crate::handler::{EmptyHandler, EventDecoder, FailureEntry, FailureFunction};
+pub use crate::handler::{EmptyHandler, EventDecoder, FailureEntry, FailureFunction, RaisedEvents};
 pub use crate::saga::SagaContext;
 pub use crate::saga::definition::{
     AfterEndMethod, Method, Next, On, RaisedBySaga, Saga, SagaRaises, SagaRegistration, SagaState,
     Timeout, TimeoutMethod, read_state,
 };
+pub use crate::store::trace::trace;
 pub use crate::store::{
     AggregateRows, AsRow, Backend, Change, Child, ChildRow, ChildTable, Children, Collection,
     ColumnNames, ColumnRole, ColumnTypes, CompositeId, CustomPersistence, EnumLabels, GeneratedId,

@@ -76,6 +76,7 @@ pub mod prelude;
 #[cfg(feature = "recurring")]
 pub mod recurring;
 pub mod relay;
+mod release;
 pub mod retention;
 pub mod saga;
 mod service;

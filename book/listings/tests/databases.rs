@@ -163,6 +163,20 @@ async fn switches(pool: &PgPool) -> Result<i64, sqlx::Error> {
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
+async fn an_accepted_change_that_is_not_made_has_no_effect() -> Result<(), Box<dyn StdError>> {
+    let pool = postgres("databases", "").await;
+    // ANCHOR: accept
+    let outbox = Outbox::builder("shop", pool)
+        .accept_change("field discount of plan.renewal-due")
+        .build()?;
+    // ANCHOR_END: accept
+    outbox.migrate().await?;
+    assert!(outbox.missing_migrations().await?.is_empty());
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_renamed_service_keeps_its_group() -> Result<(), Box<dyn StdError>> {
     let pool = postgres("databases", "CREATE TABLE switches (id SERIAL)").await;
     let app_of = |outbox: &Outbox<Postgres>| App::new(outbox.clone()).database_broker();

@@ -43,6 +43,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
             aggregate: #type_name,
             events: #names,
             is_unordered: #is_unordered,
+            module: ::core::module_path!(),
             file: ::core::file!(),
             line: ::core::line!(),
         }

@@ -205,15 +205,21 @@ fn registration(event: &Event, runtime: &RuntimePath) -> TokenStream {
         ident,
         name,
         version,
+        fields,
         ..
     } = event;
     let rust_name = unraw(ident);
+    let key = event.key.as_ref().map(|key| key.literal.value());
+    let key = key.unwrap_or_default();
     register(
         runtime,
         quote! {
             #runtime::EventRegistration {
                 name: #name,
                 version: #version,
+                key: #key,
+                fields: &[#(#fields),*],
+                trace: #runtime::trace::<#ident>,
                 rust_type: ::core::concat!(::core::module_path!(), "::", #rust_name),
                 file: ::core::file!(),
                 line: ::core::line!(),

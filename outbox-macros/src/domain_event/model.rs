@@ -13,6 +13,8 @@ pub(super) struct Event {
     pub(super) key: Option<EventKey>,
     /// Whether the attribute has `offset_in_key`.
     pub(super) allows_offset: bool,
+    /// The fields that every variant has.
+    pub(super) fields: Vec<String>,
     pub(super) is_unique_across_tenants: bool,
     pub(super) is_standalone: bool,
     pub(super) upcast_from: Option<Type>,

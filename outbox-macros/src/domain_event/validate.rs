@@ -62,6 +62,7 @@ pub(super) fn validate(
         version: attribute.version?,
         key,
         allows_offset: attribute.allows_offset,
+        fields: shape.common_fields(),
         is_unique_across_tenants: attribute.is_unique_across_tenants,
         is_standalone: attribute.is_standalone,
         upcast_from: attribute.upcast_from.clone(),

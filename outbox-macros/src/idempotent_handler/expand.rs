@@ -222,7 +222,6 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     let Handler {
         ident,
         consumer,
-        is_named,
         renamed_from,
         is_unique_across_tenants,
         needs_tenant,
@@ -233,7 +232,7 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     let event = &signature.event;
     let name = unraw(ident);
     let key_has_sequence = key_has(handler, "sequence");
-    let template = key_template(handler, runtime);
+    let (key_text, template) = (handler.literal.value(), key_template(handler, runtime));
     let (first, wrapped) = (
         of_events(event, "__FIRST", runtime),
         of_events(event, "__WRAPPED", runtime),
@@ -295,13 +294,13 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
                 consumer: #consumer,
                 renamed_from: &[#(#renamed_from),*],
                 start: #start,
-                is_named: #is_named,
                 event_type: #first.name,
                 versions: #versions,
                 timeout: #timeout,
                 is_timeout_set: #is_timeout_set,
                 after: #after,
                 key: __key,
+                key_text: #key_text,
                 key_has_sequence: #key_has_sequence,
                 template: #template,
                 is_unique_across_tenants: #is_unique_across_tenants,

@@ -16,8 +16,6 @@ use super::failure_event::FailureEvent;
 pub(super) struct Handler {
     pub(super) ident: Ident,
     pub(super) consumer: String,
-    /// Whether the attribute sets `consumer`.
-    pub(super) is_named: bool,
     pub(super) renamed_from: Vec<LitStr>,
     pub(super) start: Option<Start>,
     pub(super) literal: LitStr,

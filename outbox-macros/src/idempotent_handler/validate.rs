@@ -103,7 +103,6 @@ pub(super) fn validate(
         needs_tenant: attribute.needs_tenant,
         is_grouped: attribute.grouped.is_some(),
         is_empty: attribute.is_empty,
-        is_named: attribute.consumer.is_some(),
         literal,
         template,
         versions: attribute.versions.clone(),

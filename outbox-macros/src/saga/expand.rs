@@ -37,7 +37,7 @@ pub(super) fn expand(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
     let handlers = saga
         .events
         .iter()
-        .map(|event| register_handler(saga, event, runtime));
+        .map(|event| register_handler(saga, event, attribute));
     let register_saga = register(runtime, quote!(<__State as #runtime::Saga>::REGISTRATION));
     let location = location(rust_name);
     let register_timeouts = register(
@@ -151,6 +151,7 @@ fn registration(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
             is_unique_across_tenants: #is_unique_across_tenants,
             needs_tenant: #needs_tenant,
             decode: |__version, __json| <Self as #runtime::SagaState>::decode(__version, __json).map(::core::mem::drop),
+            trace: #runtime::trace::<Self>,
             events: <Self as #runtime::SagaState>::EVENTS,
             states: __states,
             timeouts: &[#(#timeouts),*],
@@ -231,7 +232,15 @@ fn event_variable(tokens: TokenStream) -> Option<Ident> {
     })
 }
 
-fn register_handler(saga: &Saga, event: &Event, runtime: &RuntimePath) -> TokenStream {
+fn register_handler(saga: &Saga, event: &Event, attribute: &SagaAttribute) -> TokenStream {
+    let runtime = &attribute.runtime;
+    let key = correlation_text(event, attribute);
+    // Another expression can change without changing its result.
+    let key = if key.contains(['(', ':', '!']) {
+        ""
+    } else {
+        &key
+    };
     let method = event.method.as_ref().map(|(_, name)| name);
     let method = method
         .or(event.after_end.as_ref())
@@ -241,7 +250,7 @@ fn register_handler(saga: &Saga, event: &Event, runtime: &RuntimePath) -> TokenS
     let event = checked(&event.ty, "DomainEvent", "VERSION", runtime);
     register(
         runtime,
-        quote!(#runtime::saga_handler::<__State, #event>(#location)),
+        quote!(#runtime::saga_handler::<__State, #event>(#key, #location)),
     )
 }
 
@@ -254,16 +263,21 @@ fn location(name: &str) -> TokenStream {
     )
 }
 
+/// The expression of `correlate`, as a template.
+fn correlation_text(event: &Event, attribute: &SagaAttribute) -> String {
+    let field = &attribute.correlate;
+    let expression = event
+        .correlate
+        .as_ref()
+        .map_or_else(|| quote!(event.#field), ToTokens::to_token_stream);
+    // The spaces between tokens depend on the compiler's version.
+    format!("{{{expression}}}").replace(char::is_whitespace, "")
+}
+
 fn facts(saga: &Saga, attribute: &SagaAttribute) -> Option<TokenStream> {
     let runtime = &attribute.runtime;
     let steps = saga.events.iter().map(|event| {
-        let field = &attribute.correlate;
-        let expression = event
-            .correlate
-            .as_ref()
-            .map_or_else(|| quote!(event.#field), ToTokens::to_token_stream);
-        // The spaces between tokens depend on the compiler's version.
-        let template = format!("{{{expression}}}").replace(char::is_whitespace, "");
+        let template = correlation_text(event, attribute);
         let event = checked(&event.ty, "DomainEvent", "VERSION", runtime);
         quote!(#runtime::facts::StepFacts::of::<__State, #event>(#template))
     });

@@ -18,7 +18,7 @@ use crate::domain::{DomainEvent, Message};
 use crate::handler::HandlerRegistration;
 use crate::saga::definition::{Method, On, Saga, SagaRegistration};
 pub use crate::store::trace::{Expected, LAST, Stop, Trace, trace};
-use crate::store::{AggregateRegistration, Backend, Collection, ColumnTypes, Table, Variants};
+use crate::store::{AggregateRegistration, Backend, Collection, Table, Variants};
 
 /// Computes a key or an id from a version and a payload.
 pub type KeyOf = fn(u32, &str) -> Option<String>;
@@ -193,29 +193,20 @@ pub struct ColumnFacts {
 
 /// Each column of an aggregate and its children.
 pub(crate) fn columns<DB: Backend>(aggregate: &AggregateRegistration) -> Vec<ColumnFacts> {
-    let mapping = (aggregate.table)();
-    let mut types = ColumnTypes::<DB>::default();
-    (aggregate.column_types)(&mut types);
-    let mut types = types.all().iter();
     let mut all = Vec::new();
-    for name in mapping.root.columns.all().chain([mapping.version.as_str()]) {
-        all.push((&mapping.root, name, types.next()));
-    }
-    for child in &mapping.children {
-        let table = &child.table;
-        all.extend(table.columns.all().map(|name| (table, name, types.next())));
-        all.extend(child.parent.iter().map(|name| (table, name.as_str(), None)));
-    }
-    Vec::from_iter(all.into_iter().map(|(table, name, found)| ColumnFacts {
-        table: table.to_string(),
-        name,
-        sql_type: found.map(|found| found.written.name().to_owned()),
-        is_nullable: found.is_some_and(|found| found.is_option())
-            || table.columns.optional.iter().any(|one| one == name),
-        is_option: found.is_some_and(|found| found.is_option()),
-        variants: table.columns.variants.get(name),
-        json: found.and_then(|found| found.json),
-    }))
+    aggregate.for_each_column::<DB>(|table, name, found| {
+        all.push(ColumnFacts {
+            table: table.to_string(),
+            name,
+            sql_type: found.map(|found| found.written.name().to_owned()),
+            is_nullable: found.is_some_and(|found| found.is_option())
+                || table.columns.optional.iter().any(|one| one == name),
+            is_option: found.is_some_and(|found| found.is_option()),
+            variants: table.columns.variants.get(name),
+            json: found.and_then(|found| Some(found.json?.0)),
+        })
+    });
+    all
 }
 
 /// The table of an aggregate and of each field with `children`, with the values of its arguments. A missing one is empty.

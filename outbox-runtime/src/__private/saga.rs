@@ -19,13 +19,13 @@ pub const fn saga_timeouts<S: Saga>(
         consumer: S::REGISTRATION.name,
         renamed_from: &[],
         start: None,
-        is_named: true,
         event_type: TIMEOUT_EVENT,
         versions: (1, 1),
         timeout: Some(STEP_TIMEOUT),
         is_timeout_set: false,
         after: None,
         key: timeout_key,
+        key_text: "",
         key_has_sequence: false,
         template: None,
         is_unique_across_tenants: S::REGISTRATION.is_unique_across_tenants,
@@ -58,12 +58,14 @@ pub const fn saga_timeouts<S: Saga>(
 
 /// The handler for an event of a saga. `function` is the path of the method.
 pub const fn saga_handler<S: On<E>, E: DomainEvent>(
+    key_text: &'static str,
     function: &'static str,
     file: &'static str,
     line: u32,
 ) -> HandlerRegistration {
     HandlerRegistration {
         event_type: E::NAME,
+        key_text,
         versions: (E::OLDEST_VERSION, E::VERSION),
         key: |message| event_key::<S, E>(message, &KeyScope::default()),
         decode: |version, payload| E::decode(version, payload).map(drop),

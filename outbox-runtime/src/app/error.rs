@@ -49,11 +49,13 @@ impl AppError {
         Self::Startup(vec![Problem::new(problem.to_string())])
     }
 
-    /// An error while the handlers or the group are registered.
+    /// An error while the release, the handlers or the group are registered.
     pub(super) fn of_registration(error: Error) -> Self {
         match error {
+            Error::ReleaseRefused { changes } => {
+                Self::Startup(changes.into_iter().map(Problem::new).collect())
+            }
             Error::OtherService { .. }
-            | Error::RenamedHandler { .. }
             | Error::ConsumerNameInUse { .. }
             | Error::NotMigrated { .. }
             | Error::UnreadableOutbox { .. }

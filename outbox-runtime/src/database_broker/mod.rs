@@ -74,6 +74,8 @@ pub struct DatabaseBroker {
     sources: Vec<Arc<Source>>,
     /// The outboxes that a URL names. They are in the consumer's pool.
     named: Vec<Names>,
+    /// Two services with the same location. The address does not show a pool's `search_path`, so their tables can differ.
+    ambiguous: Option<(String, String)>,
     /// Maximum number of unacknowledged messages of a partition.
     prefetch: usize,
     readers: TaskTracker,
@@ -93,7 +95,7 @@ impl DatabaseBroker {
     /// Events of different outboxes have no order. If you add it to an existing service, new handlers without `start`
     /// skip the events from before their first start.
     ///
-    /// An outbox with the database, schema and prefix of an earlier one is ignored, with a warning if its service differs.
+    /// An outbox with the database, schema and prefix of an earlier one is ignored. If its service differs, the app does not start.
     pub fn reading<DB: Backend>(self, outbox: &Outbox<DB>) -> Self {
         self.with(outbox.inner.service.clone())
     }
@@ -144,6 +146,7 @@ impl DatabaseBroker {
         Self {
             sources: Vec::new(),
             named,
+            ambiguous: None,
             prefetch,
             readers: TaskTracker::new(),
             cohort_feeds: TaskTracker::new(),
@@ -152,10 +155,17 @@ impl DatabaseBroker {
     }
 
     fn with(mut self, service: Service) -> Self {
-        if !self.sources.iter().any(|one| one.service.covers(&service)) {
-            let inbox = self.sources.first().map(|own| own.service.clone());
-            let source = Source::new(service, inbox, self.readers.clone());
-            self.sources.push(Arc::new(source));
+        let mut known = self.sources.iter().map(|one| &one.service);
+        match known.find(|one| one.location() == service.location()) {
+            Some(same) if same.name() == service.name() => {}
+            Some(same) => {
+                self.ambiguous = Some((service.name().to_owned(), same.name().to_owned()))
+            }
+            None => {
+                let inbox = self.sources.first().map(|own| own.service.clone());
+                let source = Source::new(service, inbox, self.readers.clone());
+                self.sources.push(Arc::new(source));
+            }
         }
         self
     }
@@ -167,8 +177,10 @@ impl DatabaseBroker {
         };
         let given = broker.sources.iter().map(|one| one.service.clone());
         let named = broker.named.iter().map(|names| own.beside(names));
+        let named = named.filter(|one| one.location() != own.location());
         let mut bound = Self::for_names(Vec::new(), broker.prefetch).with(own.clone());
         bound.gate = Arc::new(broker.gate.copy());
+        bound.ambiguous.clone_from(&broker.ambiguous);
         Arc::new(given.chain(named).fold(bound, Self::with))
     }
 
@@ -191,6 +203,13 @@ impl DatabaseBroker {
 
     /// Checks the outboxes, and adds the group to them. The database of another service may be down.
     pub(crate) async fn register(&self, group: &str) -> Result<(), Error> {
+        if let Some((service, same)) = self.ambiguous.clone() {
+            let reason = format!(
+                "it has the database, schema and prefix of `{same}`, so its events would not be delivered; set the `schema` \
+                 of each, also if a `search_path` separates them, or remove `reading` if they share their tables"
+            );
+            return Err(Error::UnreadableOutbox { service, reason });
+        }
         if !self.gate.try_open(group).await? {
             return Ok(());
         }

@@ -7,6 +7,7 @@ mod failure;
 mod failure_event;
 mod handled_events;
 mod job;
+mod raised_events;
 mod registration;
 #[cfg(feature = "sequences")]
 mod sequence;
@@ -23,6 +24,7 @@ pub use call_error::CallError;
 pub(crate) use failure::Refusal;
 pub use failure::{Classify, FailureKind, HandlerError};
 pub use failure_event::{FailureEntry, FailureEvent, FailureFunction};
+pub use raised_events::RaisedEvents;
 pub(crate) use registration::SagaKey;
 pub use registration::{
     EmptyHandler, EventRegistration, HandlerCall, HandlerEntry, HandlerRegistration, KeyTemplate,

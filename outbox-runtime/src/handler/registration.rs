@@ -10,6 +10,7 @@ use super::state::{StateRequirement, States};
 use crate::domain::{
     Content, DecodeError, EventDecoder, KeyScope, Message, Tenants, has_no_values,
 };
+use crate::store::trace::Trace;
 use crate::store::{Backend, ConsumerList};
 use crate::unit_of_work::UnitOfWork;
 
@@ -20,8 +21,6 @@ pub struct HandlerRegistration {
     pub consumer: &'static str,
     /// The former names of the consumer.
     pub renamed_from: &'static [&'static str],
-    /// Whether the attribute sets `consumer`. Otherwise, it is the function's name.
-    pub is_named: bool,
     /// Which past events the consumer gets when it is new; `None` for none.
     pub start: Option<Start>,
     /// The name of the event.
@@ -36,6 +35,8 @@ pub struct HandlerRegistration {
     pub after: Option<&'static CallRegistration>,
     /// Fills the template of the idempotency key. The runtime calls it through `key_of`.
     pub key: fn(&Message) -> Result<String, HandlerError>,
+    /// The template in the attribute. For a saga, the field of `correlate`; empty for another expression.
+    pub key_text: &'static str,
     /// Whether the key contains the sequence of the message's aggregate.
     pub key_has_sequence: bool,
     /// The template of the key. `None` if the key contains the message's id, so that no other message can have it.
@@ -246,6 +247,12 @@ pub struct EventRegistration {
     pub name: &'static str,
     /// The event's version.
     pub version: u32,
+    /// The template of its business key, or empty.
+    pub key: &'static str,
+    /// The names in Rust of the fields that a template can use.
+    pub fields: &'static [&'static str],
+    /// Finds the keys of its payload.
+    pub trace: Trace,
     /// The path of the Rust type.
     pub rust_type: &'static str,
     /// The source file.

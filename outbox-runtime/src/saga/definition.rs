@@ -10,6 +10,7 @@ use serde::de::DeserializeOwned;
 use super::context::SagaContext;
 use crate::domain::InvalidValue;
 use crate::handler::{EventRegistration, HandlerError, StateRequirement, States};
+use crate::store::trace::Trace;
 
 /// The stored state of a saga. `#[saga]` on a struct implements it.
 #[diagnostic::on_unimplemented(
@@ -159,6 +160,8 @@ pub struct SagaRegistration {
     pub needs_tenant: bool,
     /// Decodes a state of a version, and drops it.
     pub decode: fn(u32, &str) -> Result<(), InvalidValue>,
+    /// Finds the keys of the newest state.
+    pub trace: Trace,
     /// The names of the events that it declares.
     pub events: &'static [&'static str],
     /// The application states that its methods take.

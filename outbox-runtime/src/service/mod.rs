@@ -57,6 +57,8 @@ pub(crate) struct ServiceState {
     pub(crate) pool_state: Arc<PoolState>,
     pub(crate) propagated: PropagatedHeaders,
     pub(crate) tenants: Option<&'static Tenants>,
+    /// The arguments of `accept_change`.
+    pub(crate) accepted_changes: Vec<String>,
     /// When the work without a tenant of each consumer, and of requests, is checked again.
     pub(crate) policy_checks: std::sync::Mutex<BTreeMap<Option<&'static str>, Instant>>,
     pub(crate) id_queries: IdQueries,
@@ -90,6 +92,7 @@ impl Service {
         propagated: PropagatedHeaders,
         tenants: Option<&'static Tenants>,
         notifies: bool,
+        accepted_changes: Vec<String>,
     ) -> Self {
         let database = store.capabilities();
         Self(Arc::new(ServiceState {
@@ -100,6 +103,7 @@ impl Service {
             pool_state: Arc::default(),
             propagated,
             tenants,
+            accepted_changes,
             clock,
             policy_checks: std::sync::Mutex::default(),
             id_queries: IdQueries::default(),
@@ -132,6 +136,7 @@ impl Service {
             PropagatedHeaders::default(),
             None,
             notifies,
+            Vec::new(),
         )
     }
 

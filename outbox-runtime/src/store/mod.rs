@@ -118,7 +118,7 @@ pub(crate) use log::writers::{Snapshot, TransactionId, Writers};
 pub(crate) use mapping::IdQuery;
 pub use mapping::column_types::{ColumnMismatch, ColumnType, ColumnTypes, EnumLabels};
 pub use mapping::persist::{Change, CustomPersistence, Persist, RowLock, Stores};
-#[cfg(feature = "event-versions")]
+pub(crate) use mapping::shape::{Lost, Shape};
 pub(crate) use mapping::trace;
 pub(crate) use mapping::{
     AggregateKind, AnyAggregate, BoxedAggregate, EntityWrites, Facts, IdQueries, IdRows,
@@ -162,6 +162,7 @@ pub(crate) use upkeep::keys::{KeyRange, KeyRule};
 pub use upkeep::lease::{HealthReport, LeaseStore, RelayReport, Renewal, Role, UsedList};
 pub(crate) use upkeep::migration::missing_migrations;
 pub use upkeep::migration::{Applied, Migration, MigrationStore};
+pub(crate) use upkeep::releases::{DecodeJson, NamedColumn, ReleaseRow, WaitingEvent};
 pub(crate) use upkeep::retention::{RemovalRequest, RemovalResult, RetentionStore, RetentionTable};
 pub(crate) use upkeep::settings::{BrokerKind, RetentionRow};
 #[cfg(feature = "testing")]

@@ -9,7 +9,7 @@ use super::events::limits::{EventLimits, LimitCheck};
 use super::transaction::joined_units::JoinedUnits;
 use crate::clock::Clock;
 use crate::domain::{PropagatedHeaders, Tenants};
-use crate::service::{Service, store_read};
+use crate::service::Service;
 use crate::store::{self, Backend, Error, Migration, Names, Signal, TypedDriver};
 
 /// The outbox of a service. It begins units of work, and its tables store their events until a relay has
@@ -72,6 +72,7 @@ pub struct OutboxBuilder<DB: Backend> {
     propagated: PropagatedHeaders,
     tenants: Option<Tenants>,
     clock: Clock,
+    accepted_changes: Vec<String>,
 }
 
 impl<DB: Backend> Outbox<DB> {
@@ -95,6 +96,7 @@ impl<DB: Backend> Outbox<DB> {
             propagated: PropagatedHeaders::default(),
             tenants: None,
             clock: Clock::system(),
+            accepted_changes: Vec::new(),
         }
     }
 
@@ -127,66 +129,6 @@ impl<DB: Backend> Outbox<DB> {
     /// The schema and the names of the outbox tables.
     pub fn names(&self) -> &Names {
         self.inner.names()
-    }
-
-    /// Creates the outbox tables, or migrates them to the version of this program. Several processes can
-    /// call it at the same time.
-    ///
-    /// A migration that changes a table needs a lock, which it can't get during a backup. This method then logs what it
-    /// waits for, and tries again for 10 minutes. Running instances continue in that time, and can restart.
-    ///
-    /// It warns if it creates tables although the service has others, because its [schema](OutboxBuilder::schema) was
-    /// added or is missing.
-    ///
-    /// # Errors
-    /// [`Error::DatabaseTooOld`] or [`Error::UnsupportedDatabase`] for such a server, [`Error::MigrationsTooNew`] if
-    /// the tables are too new for this program, [`Error::OldInstances`] if instances that use tables of format 1
-    /// are running, [`Error::Database`] if the database fails, or if the wait for a lock times out.
-    ///
-    /// # Cancel safety
-    /// All migrations run in one transaction, so a cancelled call applies all of them or none. On MySQL, the next call
-    /// continues.
-    pub async fn migrate(&self) -> Result<(), Error> {
-        match self.apply_migrations().await {
-            Err(error) => Err(self.inner.name_limit(error).await),
-            done => done,
-        }
-    }
-
-    async fn apply_migrations(&self) -> Result<(), Error> {
-        self.inner.store.check_version().await?;
-        // Only the warning depends on it, and a role need not be able to read the other tables.
-        if let Ok(Some(other)) = self.tables_left_behind().await {
-            tracing::warn!(
-                "creating a second outbox: this service has tables in {other}, whose waiting events, keys and sagas \
-                 don't move; give each of its programs the same `.schema(..)`, or none"
-            );
-        }
-        self.inner.store.migrate().await
-    }
-
-    async fn tables_left_behind(&self) -> Result<Option<String>, Error> {
-        let (all, prefix) = (DB::MIGRATIONS.len(), self.names().prefix());
-        let schemas = match self.names().schema() {
-            _ if self.missing_migrations().await?.len() < all => return Ok(None),
-            Some(_) => vec![None],
-            None => store_read!(self.inner, "listing schemas", other_schemas(prefix))?
-                .into_iter()
-                .map(Some)
-                .collect(),
-        };
-        for schema in schemas {
-            let mut builder = Self::builder(self.service(), self.pool().clone()).prefix(prefix);
-            builder.schema.clone_from(&schema);
-            let other = builder.build()?;
-            if other.missing_migrations().await?.len() < all {
-                let names = store_read!(other.inner, "reading a service", stored_service_names())?;
-                if names.is_empty() || names.iter().any(|name| name == self.service()) {
-                    return Ok(Some(schema.unwrap_or("the default schema".to_owned())));
-                }
-            }
-        }
-        Ok(None)
     }
 
     /// The SQL of all migrations. Add it to your own migrations if you do not call
@@ -313,6 +255,23 @@ impl<DB: Backend> OutboxBuilder<DB> {
         self
     }
 
+    /// Lets a release start although it differs from the stored names. [`Error::ReleaseRefused`] shows the text for each
+    /// change. When the release has started in each environment, you can remove the call.
+    ///
+    /// ```
+    /// # use outbox_runtime::prelude::*;
+    /// # #[cfg(feature = "sqlx-sqlite")]
+    /// # fn example(pool: sqlx::SqlitePool) -> Result<()> {
+    /// let outbox = Outbox::builder("shop", pool).accept_change("event trial.ended").build()?;
+    /// # Ok(())
+    /// # }
+    /// ```
+    #[must_use]
+    pub fn accept_change(mut self, change: impl Into<String>) -> Self {
+        self.accepted_changes.push(change.into());
+        self
+    }
+
     /// Sets the wall clock, for tests. [`Clock`] describes its use. Default: the system clock.
     #[must_use]
     pub fn clock(mut self, clock: Clock) -> Self {
@@ -354,6 +313,7 @@ impl<DB: Backend> OutboxBuilder<DB> {
                     self.propagated,
                     tenants,
                     self.notify,
+                    self.accepted_changes,
                 ),
                 typed,
                 limits: LimitCheck::new(self.limits),

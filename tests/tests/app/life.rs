@@ -31,24 +31,6 @@ on_each_database!(
     a_handler_that_outlives_the_deadline_is_named,
 );
 
-/// A type that was renamed without keeping its name changes what consumers wait for.
-#[tokio::test]
-async fn a_name_without_a_writer_is_reported_at_startup_on_sqlite() {
-    let fixture = outbox_tests::sqlite().await;
-    let (log, _guard) = Log::record();
-    let text = started_with_old_names(&fixture, &log).await;
-    assert!(text.contains("order.old-name"), "{text}");
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_name_without_a_writer_is_reported_at_startup_on_postgres() {
-    let fixture = outbox_tests::postgres().await;
-    let (log, _guard) = Log::record();
-    let text = started_with_old_names(&fixture, &log).await;
-    assert!(text.contains("order.old-name"), "{text}");
-}
-
 #[tokio::test]
 async fn the_retention_is_logged_at_startup() {
     let fixture = outbox_tests::sqlite().await;
@@ -94,33 +76,6 @@ async fn an_event_type_without_a_subscription_is_logged_once() {
     let text = log.text();
     let lines = text.matches("no consumer group has subscribed").count();
     assert_eq!(lines, 1, "{text}");
-}
-
-async fn started_with_old_names<DB: TestDatabase>(fixture: &Fixture<DB>, log: &Log) -> String {
-    create_orders(fixture).await;
-    fixture
-        .run_sql(
-            "INSERT INTO outbox_message (event_type, producer, payload) VALUES
-             ('order.old-name', 'test', '{}'), ('Placed', 'test', '{}'), ('foreign', 'other', '{}')",
-        )
-        .await;
-    let due_at = if DB::NAME == "SQLite" { "0" } else { "now()" };
-    let scheduled = format!(
-        "INSERT INTO outbox_scheduled (due_at, event_type, producer, payload) \
-         VALUES ({due_at}, 'reminder.old-name', 'test', '{{}}')"
-    );
-    fixture.run_sql(&scheduled).await;
-    let app = app(fixture).without_relay().without_consumers();
-    let running = app.start().await.unwrap();
-    running.shutdown().await.unwrap();
-    let text = log.text();
-    assert!(text.contains("reminder.old-name"), "{text}");
-    assert!(text.contains("name = "), "the remedy: {text}");
-    assert!(
-        !text.contains("Placed") && !text.contains("foreign"),
-        "{text}"
-    );
-    text
 }
 
 typed_id! { pub struct OrderId(i64); }

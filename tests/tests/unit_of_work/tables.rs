@@ -1,7 +1,7 @@
 use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, BankDb, BellRang, SCHEMA, id};
-use outbox_tests::{Fixture, Log, on_each_database};
+use outbox_tests::{Fixture, on_each_database};
 
 on_each_database!(
     migrating_again_changes_nothing,
@@ -52,7 +52,7 @@ async fn the_book_names_every_table<DB: BankDb>(fixture: Fixture<DB>) {
             tables.insert(name);
         }
     }
-    assert_eq!(tables.len(), if DB::NAME == "MySQL" { 45 } else { 43 });
+    assert_eq!(tables.len(), if DB::NAME == "MySQL" { 46 } else { 44 });
 }
 
 async fn tables_that_are_missing_or_newer_are_reported<DB: BankDb>(fixture: Fixture<DB>) {
@@ -175,51 +175,27 @@ async fn a_custom_schema_is_created_and_used() {
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn a_new_schema_beside_the_tables_of_the_same_service_gets_a_warning() {
-    let fixture = outbox_tests::postgres().await;
-    let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
-    uow.raise(BellRang { times: 1 }).unwrap();
-    uow.commit().await.unwrap();
-    let own = fixture.outbox.service();
-    for (service, schema, prefix, warns) in [
-        (own, "messaging", "", true),
-        (own, "messaging", "", false),
-        ("another", "other", "", false),
-        (own, "messaging", "new_", false),
-    ] {
-        let (log, _guard) = Log::record();
-        let builder = Outbox::builder(service, fixture.pool.clone()).schema(schema);
-        builder
-            .prefix(prefix)
-            .build()
-            .unwrap()
-            .migrate()
-            .await
-            .unwrap();
-        assert_eq!(
-            log.text().contains("creating a second outbox"),
-            warns,
-            "{service} {schema} {prefix}"
-        );
+async fn another_schema_must_not_leave_the_outbox_behind() {
+    for (first, second) in [(None, Some("b")), (Some("a"), None), (Some("a"), Some("b"))] {
+        let (pool, _) = <sqlx::Postgres as outbox_tests::TestDatabase>::create().await;
+        let open = async |service, schema: Option<&str>| {
+            let builder = Outbox::builder(service, pool.clone());
+            let outbox = schema
+                .into_iter()
+                .fold(builder, |one, name| one.schema(name));
+            let outbox = outbox.build().unwrap();
+            outbox.migrate().await.map(|()| outbox)
+        };
+        let outbox = open("shop", first).await.unwrap();
+        let mut uow = outbox.begin(MessageContext::new()).await.unwrap();
+        uow.raise(BellRang { times: 1 }).unwrap();
+        uow.commit().await.unwrap();
+        let refusal = open("shop", second).await.unwrap_err().to_string();
+        let table = outbox.names().qualified("outbox_message");
+        assert!(refusal.contains(&table), "{refusal}");
+        open("billing", second).await.unwrap();
+        open("shop", first).await.unwrap();
     }
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_forgotten_schema_gets_a_warning() {
-    let pool = <sqlx::Postgres as outbox_tests::TestDatabase>::create()
-        .await
-        .0;
-    let (log, _guard) = Log::record();
-    let builder = Outbox::builder("shop", pool.clone()).schema("messaging");
-    builder.build().unwrap().migrate().await.unwrap();
-    assert!(!log.text().contains("second outbox"));
-    Outbox::new("shop", pool).migrate().await.unwrap();
-    assert!(
-        log.text().contains("this service has tables in messaging"),
-        "{}",
-        log.text()
-    );
 }
 
 /// Our tables beside the user's own sqlx migrations, whichever runs first.

@@ -50,6 +50,10 @@ const LAYERS: &[(&str, &str)] = &[
         "domain error telemetry store service unit_of_work handler",
     ),
     (
+        "release",
+        "domain error store service unit_of_work handler saga",
+    ),
+    (
         "relay",
         "domain error telemetry clock lock policy fault store broker health service task unit_of_work coordination \
          log_reader",
@@ -61,7 +65,7 @@ const LAYERS: &[(&str, &str)] = &[
     (
         "inbox",
         "domain error telemetry clock lock cooperative policy fault store broker health service task unit_of_work coordination \
-         handler saga",
+         handler saga release",
     ),
     ("jobs", "store unit_of_work handler inbox"),
     (

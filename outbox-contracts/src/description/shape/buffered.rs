@@ -22,7 +22,7 @@ impl Walk {
     pub(super) fn is_rejected_in_buffer(&self, stop: &Stop) -> bool {
         let mut reached = self.path.iter().take(stop.depth + 1);
         self.is_in_buffer()
-            && stop.expected != Expected::NoDuplicate
+            && !matches!(stop.expected, Expected::Duplicate(_))
             && reached.any(|step| matches!(step, Step::Buffered(..)))
     }
 

@@ -278,7 +278,7 @@ impl Walk {
             Expected::Field(_) => self.partial(Map::new(), None),
             Expected::Struct(_, names) => (OBJECT, self.object(&names.iter().copied().collect())),
             Expected::Enum(_, names) => self.variants(&names.iter().copied().collect()),
-            Expected::NoDuplicate | Expected::Other => match self.first_accepted([json!({})]) {
+            Expected::Duplicate(_) | Expected::Other => match self.first_accepted([json!({})]) {
                 Some(map) => (UNCHECKED, Some(map)),
                 None => self
                     .text(seed)

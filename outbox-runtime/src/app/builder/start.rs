@@ -21,6 +21,7 @@ use crate::error::error_text::NO_PREPARED_STATEMENTS;
 use crate::error::problem::Problem;
 use crate::inbox::{Announcement, ConsumerPart, Handlers, Source, register_program};
 use crate::relay::RelayPart;
+use crate::release::{self, Starter};
 use crate::retention::Retention;
 use crate::saga::startup::warn_about_sagas;
 use crate::store::{BrokerKind, Error};
@@ -61,6 +62,8 @@ impl Setup {
         if !problems.is_empty() {
             return Err(AppError::Startup(problems));
         }
+        let release = release::check(&self.service, Starter::App).await;
+        let release = release.map_err(AppError::of_registration)?;
         let pair = BrokerPair::new(self.publisher.as_deref(), self.subscriber.as_deref());
         if pair.publishes_to_database && self.debezium_slot.is_none() {
             self.start_on_database(&pair)
@@ -71,7 +74,8 @@ impl Setup {
             warn_about_versions(handlers);
             conflicts::warn_about_timeouts(handlers, grace);
             if let Some(broker) = pair.database_subscriber {
-                moved_consumers::warn_about_moves(&self.service, handlers, broker).await;
+                let moves = moved_consumers::check_moves(&self.service, handlers, broker).await;
+                moves.map_err(AppError::of_registration)?;
             }
             // After all checks, because a program that can't start must not register its handlers. With a stricter
             // isolation level, two instances can conflict.
@@ -85,7 +89,8 @@ impl Setup {
             self.announce(&pair).await;
         }
         let serves_own_inbox = pair.serves_own_inbox;
-        checks::warn_about_unknown_events(&self.service)
+        release
+            .store(&self.service)
             .await
             .map_err(AppError::Database)?;
         warn_about_sagas(&self.service)

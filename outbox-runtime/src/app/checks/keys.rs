@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::order::RaisedEvents;
 use crate::error::problem::Problem;
-use crate::handler::HandlerRegistration;
+use crate::handler::{HandlerRegistration, RaisedEvents};
 use crate::inbox::Handlers;
 
 /// `ticks` are the event types of the app's schedules. Their keys end in the message's id.

@@ -83,29 +83,3 @@ pub(super) async fn check_settings(service: &Service) -> Result<Vec<Problem>, Er
         .map(|setting| Problem::new(setting.describe()))
         .collect())
 }
-
-/// Warns about recent and scheduled events whose names no type in the program has. Usually a type
-/// was renamed, and its consumers do not know the new name.
-///
-/// It is a warning and not an error, because the event type may have been removed intentionally.
-///
-/// # Errors
-/// If the database can't be read.
-pub(super) async fn warn_about_unknown_events(service: &Service) -> Result<(), Error> {
-    let written = service
-        .store
-        .recent_event_types(&mut *service.acquire().await?, service.name())
-        .await?;
-    let unknown: Vec<_> = written
-        .into_iter()
-        .filter(|name| EventRegistration::all().all(|event| event.name != name))
-        .collect();
-    if !unknown.is_empty() {
-        tracing::warn!(
-            event_types = unknown.join(", "),
-            "this program has no types for recent or scheduled events of this service; if you renamed a type, \
-             keep the event's name with `#[domain_event(name = \"..\")]`"
-        );
-    }
-    Ok(())
-}

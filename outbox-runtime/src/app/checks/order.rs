@@ -4,46 +4,16 @@ use std::collections::BTreeSet;
 
 use crate::broker::Routing;
 use crate::error::problem::Problem;
-use crate::handler::{EventRegistration, HandlerRegistration};
+use crate::handler::{EventRegistration, HandlerRegistration, RaisedEvents};
 use crate::inbox::Handlers;
 use crate::saga::definition::SagaRegistration;
-
-/// The events in the `events(..)` of an aggregate. `#[aggregate]` registers it.
-#[derive(Debug)]
-pub struct RaisedEvents {
-    /// The aggregate's type name.
-    pub aggregate: &'static str,
-    /// The names for each entry. An enum that wraps events stands for all of them.
-    pub events: &'static [&'static [&'static str]],
-    /// Whether the attribute has `unordered`.
-    pub is_unordered: bool,
-    /// The source file.
-    pub file: &'static str,
-    /// The line in the source file.
-    pub line: u32,
-}
-
-impl RaisedEvents {
-    /// The type names of the aggregates that declare an event.
-    pub(super) fn aggregates_of(event_type: &str) -> impl Iterator<Item = &'static str> {
-        let all = inventory::iter::<Self>.into_iter();
-        all.filter(move |one| one.names().any(|name| name == event_type))
-            .map(|one| one.aggregate)
-    }
-
-    fn names(&self) -> impl Iterator<Item = &'static str> {
-        self.events.iter().copied().flatten().copied()
-    }
-}
-
-inventory::collect!(RaisedEvents);
 
 /// Reports aggregates whose events are in several topics. `foreign` are those of other services.
 pub(in crate::app) fn check_aggregate_topics(
     routing: &Routing,
     foreign: &BTreeSet<&str>,
 ) -> impl Iterator<Item = Problem> {
-    let all = inventory::iter::<RaisedEvents>.into_iter();
+    let all = RaisedEvents::all();
     let ordered = all.filter(|one| !one.is_unordered && !foreign.contains(one.aggregate));
     ordered.filter_map(|raised| {
         let first = raised.names().next()?;

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::order::RaisedEvents;
 use crate::error::problem::Problem;
-use crate::handler::{EventRegistration, HandlerRegistration};
+use crate::handler::{EventRegistration, HandlerRegistration, RaisedEvents};
 use crate::inbox::Handlers;
 use crate::saga::definition::SagaRegistration;
 

@@ -201,21 +201,6 @@ impl Service {
         )
     }
 
-    /// Whether a reader of this outbox also reads `other`. The address does not show a pool's `search_path`, so two
-    /// services with one location can still have different tables.
-    pub(crate) fn covers(&self, other: &Self) -> bool {
-        let is_same = self.location() == other.location();
-        if is_same && self.name() != other.name() {
-            tracing::warn!(
-                outbox = other.name(),
-                same_as = self.name(),
-                "`DatabaseBroker` ignores an outbox with the database, schema and prefix of another one; if only a \
-                 `search_path` separates them, set the `schema` of each, or its events are not delivered"
-            );
-        }
-        is_same
-    }
-
     pub(crate) fn describe_incident(&self, kind: IncidentKind, detail: &str) -> String {
         format!("{detail}; {}", kind.remedy(self.name()))
     }

@@ -1,8 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::handler::HandlerRegistration;
 use crate::health::{HealthHandle, Problems};
-use crate::store::{ConsumerList, ConsumerNames, Error, HandlerKey};
+use crate::store::ConsumerList;
 
 /// Reports registered handlers that no running instance has to the health. Dropping it removes the reports.
 ///
@@ -31,7 +30,7 @@ impl MissingHandlers {
 }
 
 /// The consumers of which no running instance has a handler.
-pub(crate) fn missing_consumers(list: &ConsumerList) -> BTreeSet<&str> {
+fn missing_consumers(list: &ConsumerList) -> BTreeSet<&str> {
     let consumers = |is_running| {
         let handlers = list.current();
         let handlers = handlers.filter(move |handler| handler.is_running == is_running);
@@ -40,37 +39,6 @@ pub(crate) fn missing_consumers(list: &ConsumerList) -> BTreeSet<&str> {
     let running: BTreeSet<_> = consumers(true).collect();
     let all: BTreeSet<_> = consumers(false).collect();
     all.difference(&running).copied().collect()
-}
-
-/// Refuses a new consumer that may come from a renamed function. It would repeat the effects of the old name.
-pub(crate) fn check_renamed(
-    list: &ConsumerList,
-    own: &[HandlerKey],
-    names: &ConsumerNames,
-) -> Result<(), Error> {
-    let is_key_of = |handler: &HandlerRegistration, key: &HandlerKey| {
-        names.stored(handler.consumer) == key.consumer && handler.event_type == key.event_type
-    };
-    // Ended handlers are not new, so that a rollback always starts.
-    let is_new = |handler| {
-        own.iter().any(|key| is_key_of(handler, key))
-            && !list
-                .handlers
-                .iter()
-                .any(|known| is_key_of(handler, &known.key))
-    };
-    let is_missing = |key| !HandlerRegistration::all().any(|linked| is_key_of(linked, key));
-    for new in HandlerRegistration::all().filter(|&handler| !handler.is_named && is_new(handler)) {
-        let mut known = list.current().map(|handler| &handler.key);
-        if let Some(missing) = known.find(|key| key.event_type == new.event_type && is_missing(key))
-        {
-            return Err(Error::RenamedHandler {
-                handler: new.consumer,
-                missing: missing.consumer.clone(),
-            });
-        }
-    }
-    Ok(())
 }
 
 fn find_missing(list: &ConsumerList) -> BTreeMap<String, String> {

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 pub(crate) use self::known_consumers::KnownConsumers;
-pub(crate) use self::missing_handlers::{MissingHandlers, check_renamed, missing_consumers};
+pub(crate) use self::missing_handlers::MissingHandlers;
 pub(crate) use self::release::hash_executable;
 pub(crate) use self::renames::resolve_names;
 use super::failure::Failure;

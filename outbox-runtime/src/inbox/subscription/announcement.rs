@@ -11,7 +11,8 @@ use tracing::{info, warn};
 use super::registration::{join, wait_for_instances};
 use crate::error::error_text;
 use crate::handler::HandlerRegistration;
-use crate::inbox::handlers::{check_renamed, resolve_names};
+use crate::inbox::handlers::resolve_names;
+use crate::release::check_consumers;
 use crate::service::{Service, store_read, store_write};
 use crate::store::{Backend, ConsumerList, Error, HandlerKey, Signal};
 use crate::unit_of_work::Outbox;
@@ -44,7 +45,7 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// # Errors
     /// [`Error::Database`] if the database fails, or if a worker does not answer within 20 s.
-    /// [`Error::RenamedHandler`] or [`Error::ConsumerNameInUse`] if a worker with these handlers could not start.
+    /// [`Error::ReleaseRefused`] or [`Error::ConsumerNameInUse`] if a worker with these handlers could not start.
     ///
     /// # Cancel safety
     /// A cancelled call has announced all handlers or none, and can be repeated.
@@ -112,6 +113,7 @@ impl Announcement {
         };
         let new = self.new_keys(list)?;
         if !new.is_empty() {
+            check_consumers(service, list, &new).await?;
             let register = || async {
                 store_write!(service, ANNOUNCING, register_handlers(group, &new, true))
             };
@@ -144,7 +146,6 @@ impl Announcement {
                 new.push(key);
             }
         }
-        check_renamed(list, &new, &names)?;
         Ok(new)
     }
 }

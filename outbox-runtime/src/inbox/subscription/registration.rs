@@ -31,15 +31,16 @@ use std::time::Duration;
 
 use tokio::time::timeout;
 use tokio_util::task::TaskTracker;
-use tracing::{info, warn};
+use tracing::info;
 
 use super::event_filter::{EventFilter, Wanted};
 use super::history;
 use crate::health::Problems;
 use crate::inbox::context::Context;
-use crate::inbox::handlers::{Handlers, KnownConsumers, check_renamed, missing_consumers};
+use crate::inbox::handlers::{Handlers, KnownConsumers};
 use crate::inbox::options::ConsumerOptions;
 use crate::inbox::source::Source;
+use crate::release::check_consumers;
 use crate::service::{Service, store_write};
 use crate::store::{
     ConsumerList, Error, HandlerKey, RegisteredHandler, SEEN_INTERVAL, Session, Signal, UsedList,
@@ -193,17 +194,7 @@ pub(crate) async fn announce(
     options: &ConsumerOptions,
 ) -> Result<(Handlers, ConsumerList), Error> {
     let handlers = register_program(service, handlers, source, options).await?;
-    let (group, own) = (handlers.group.as_str(), handlers.keys());
-    let list = wait_for_instances(service, group).await?;
-    let missing = missing_consumers(&list).into_iter();
-    let is_own = |name: &str| own.iter().any(|key| key.consumer == name);
-    let missing: BTreeSet<_> = missing.filter(|&name| !is_own(name)).collect();
-    if !missing.is_empty() {
-        warn!(
-            consumers = join(&missing),
-            "no running instance has these registered consumers; their messages wait"
-        );
-    }
+    let list = wait_for_instances(service, &handlers.group).await?;
     Ok((handlers, list))
 }
 
@@ -232,7 +223,7 @@ pub(super) async fn wait_for_instances(
 /// Registers the handlers and the new names of this program. Returns the handlers with their stored names.
 ///
 /// # Errors
-/// The errors of [`read_consumer_list`], [`Handlers::with_stored_names`] and [`check_renamed`]. Nothing is registered
+/// The errors of [`read_consumer_list`], [`Handlers::with_stored_names`] and [`check_consumers`]. Nothing is registered
 /// then.
 pub(crate) async fn register_program(
     service: &Service,
@@ -243,7 +234,7 @@ pub(crate) async fn register_program(
     let list = read_consumer_list(service, &handlers.group).await?;
     let handlers = handlers.with_stored_names(&list)?;
     let own = handlers.keys();
-    check_renamed(&list, &own, &handlers.names)?;
+    check_consumers(service, &list, &own).await?;
     source.register(&handlers.group).await?;
     if !options.has_test_broker {
         history::begin(service, source.history(), &handlers, &list).await?;

@@ -12,6 +12,7 @@ use sqlx::{ConnectOptions, Connection, Pool};
 use uuid::Uuid;
 
 use crate::domain::Shard;
+use crate::store::upkeep::releases::{NamedColumn, named_columns};
 use crate::store::{
     Anchor, Applied, Backend, Begin, Capabilities, Dialect, DueEvent, DueLane, DueRequest, Error,
     FailedRetry, FindingRow, HealthReport, JournalEntry, LaneRequest, LogRead, LogRequest,
@@ -43,6 +44,7 @@ pub trait Driver: Steps + Deref<Target = Store> + Send + Sync {
     fn capabilities(&self) -> Capabilities;
     fn begin_statement(&self, kind: Begin) -> &'static str;
     fn created_objects(&self) -> Vec<String>;
+    fn named_columns(&self) -> Vec<NamedColumn>;
     /// The driver for other tables in the same pool.
     fn with_names(&self, names: &Names) -> Arc<dyn Driver>;
     #[cfg(feature = "sqlx-postgres-wal")]
@@ -99,6 +101,10 @@ impl<DB: Backend<Connection: Sync>> Driver for TypedDriver<DB> {
 
     fn created_objects(&self) -> Vec<String> {
         created_objects::<DB>(&self.names)
+    }
+
+    fn named_columns(&self) -> Vec<NamedColumn> {
+        named_columns::<DB>()
     }
 
     fn with_names(&self, names: &Names) -> Arc<dyn Driver> {

@@ -31,7 +31,12 @@ impl Statement {
 
     /// This statement, with a query in the place of `{rows}`.
     pub(in crate::store) fn around(&self, rows: &Self) -> Self {
-        Self::rendered(self.text.replace("{rows}", &rows.text).into())
+        self.around_sql(&rows.text)
+    }
+
+    /// The same for a query of the user's tables, whose names are quoted.
+    pub(in crate::store) fn around_sql(&self, rows: &str) -> Self {
+        Self::rendered(self.text.replace("{rows}", rows).into())
     }
 
     pub(in crate::store) const fn query(&self) -> Query<'_> {

@@ -1,5 +1,5 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-pub(in crate::store) const OBJECTS: [&str; 56] = [
+pub(in crate::store) const OBJECTS: [&str; 57] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
@@ -11,6 +11,7 @@ pub(in crate::store) const OBJECTS: [&str; 56] = [
     "outbox_broker",
     "outbox_tenancy",
     "outbox_unannounced",
+    "outbox_release",
     "outbox_retention",
     "outbox_shard",
     "outbox_slot",

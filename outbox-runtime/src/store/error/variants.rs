@@ -410,18 +410,12 @@ pub enum Error {
         /// The consumer group that is registered in the tables.
         registered: String,
     },
-    /// A handler without `consumer = ".."` is new, and the program lacks a registered consumer of the same event. If the
-    /// function was renamed, messages would be handled under both names.
-    #[error(
-        "the handler `{handler}` is new, and this program lacks the consumer `{missing}` of the same event. If the \
-         function was renamed, write `consumer = \"{missing}\"` in its attribute. If it is a new consumer, write \
-         `consumer = \"{handler}\"`"
-    )]
-    RenamedHandler {
-        /// The name of the function.
-        handler: &'static str,
-        /// The consumer that the program lacks.
-        missing: String,
+    /// A release that has never started would misread stored data. Running instances and earlier releases are not affected.
+    #[error("this release would misread stored data:\n  {}", changes.join("\n  "))]
+    #[non_exhaustive]
+    ReleaseRefused {
+        /// Each change, with its remedies.
+        changes: Vec<String>,
     },
     /// `renamed_from` would make two consumers one, or a consumer has a former name of another one.
     #[error(

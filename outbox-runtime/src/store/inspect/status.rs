@@ -81,20 +81,6 @@ impl Store {
         query.bind(self.names.prefix()).all(connection).await
     }
 
-    /// The schemas beside `public` that have an outbox with this prefix.
-    pub(crate) async fn other_schemas(
-        &self,
-        connection: &mut dyn Session,
-        prefix: &str,
-    ) -> SqlResult<Vec<String>> {
-        let table = format!("{prefix}outbox_migration");
-        self.sql
-            .migration_schemas
-            .bind(&*table)
-            .all(connection)
-            .await
-    }
-
     /// The standbys that hold an old snapshot.
     pub(crate) async fn check_standbys(
         &self,

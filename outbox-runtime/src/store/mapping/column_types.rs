@@ -3,7 +3,9 @@ use std::any::type_name;
 use serde::de::DeserializeOwned;
 use sqlx::{Database, Type, TypeInfo};
 
-use crate::store::{Children, Element, ValueObjectRow, Values};
+use super::trace::{Trace, trace};
+use crate::domain::InvalidValue;
+use crate::store::{Children, DecodeJson, Element, ValueObjectRow, Values};
 
 /// The Rust type of a column's values.
 #[derive(Debug)]
@@ -12,9 +14,8 @@ pub struct ColumnType<DB: Database> {
     /// The database type as which the values are written.
     pub(crate) written: DB::TypeInfo,
     can_decode: fn(&DB::TypeInfo) -> bool,
-    /// The content of a JSON column, for the service description.
-    #[cfg(feature = "event-versions")]
-    pub(crate) json: Option<super::trace::Trace>,
+    /// The content of a JSON column.
+    pub(crate) json: Option<(Trace, DecodeJson)>,
 }
 
 impl<DB: Database> ColumnType<DB> {
@@ -24,7 +25,6 @@ impl<DB: Database> ColumnType<DB> {
             rust_type: type_name::<T>(),
             written: T::type_info(),
             can_decode: T::compatible,
-            #[cfg(feature = "event-versions")]
             json: None,
         }
     }
@@ -135,8 +135,9 @@ impl<DB: Values> ColumnTypes<DB> {
         let rust_type = type_name::<T>();
         self.types.push(ColumnType {
             rust_type,
-            #[cfg(feature = "event-versions")]
-            json: Some(super::trace::trace::<T>),
+            json: Some((trace::<T>, |json| {
+                InvalidValue::read_json::<T>(json).map(drop)
+            })),
             ..DB::json_type()
         });
     }

@@ -10,7 +10,7 @@
 //! |---|---|
 //! | `table.rs`, `child_table.rs`, `names.rs` | the names of tables and columns |
 //! | `column_types.rs`, `typed_id.rs` | which columns fit a field; newtypes for ids |
-//! | `trace.rs` | the fields of stored JSON, for the service description |
+//! | `trace.rs`, `shape.rs` | the keys and variants of stored JSON |
 //! | `persist.rs`, `value_object.rs`, `child.rs`, `node.rs` | the traits that generated code implements |
 //! | `erased.rs` | aggregates and ids without their types |
 //! | `output.rs` | receives the values of fields |
@@ -51,12 +51,12 @@ mod registration;
 mod reload;
 mod save;
 mod scan;
+pub(super) mod shape;
 mod similar;
 mod snapshot;
 mod sql;
 mod stored_json;
 mod table;
-#[cfg(feature = "event-versions")]
 pub(crate) mod trace;
 mod typed_id;
 mod unique_key;

@@ -1,6 +1,7 @@
 use std::any::Any;
 
-use super::TableMapping;
+use super::{Table, TableMapping};
+use crate::store::{Backend, ColumnType, ColumnTypes};
 
 /// An aggregate in the program. `#[aggregate]` registers it, except with `persistence = custom`.
 #[derive(Debug)]
@@ -24,6 +25,28 @@ impl AggregateRegistration {
     /// All aggregates in the program.
     pub fn all() -> impl Iterator<Item = &'static Self> {
         inventory::iter::<Self>.into_iter()
+    }
+
+    /// Visits the columns of the aggregate and its children. A reference to the parent has no type, and neither has any
+    /// column if the database can't store the aggregate.
+    pub(crate) fn for_each_column<DB: Backend>(
+        &self,
+        mut visit: impl FnMut(&'static Table, &'static str, Option<&ColumnType<DB>>),
+    ) {
+        let (mapping, mut types) = ((self.table)(), ColumnTypes::<DB>::default());
+        (self.column_types)(&mut types);
+        let mut types = types.all().iter();
+        for name in mapping.root.columns.all().chain([mapping.version.as_str()]) {
+            visit(&mapping.root, name, types.next());
+        }
+        for child in &mapping.children {
+            for name in child.table.columns.all() {
+                visit(&child.table, name, types.next());
+            }
+            for name in &child.parent {
+                visit(&child.table, name, None);
+            }
+        }
     }
 }
 

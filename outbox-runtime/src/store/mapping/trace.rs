@@ -1,4 +1,4 @@
-//! Finds out what a type's `Deserialize` expects, for the service description of `outbox-contracts`.
+//! Finds out what a type's `Deserialize` expects, for `shape.rs` and the service description of `outbox-contracts`.
 //!
 //! The deserializer reads JSON, and stops at the first `null` with what the type expects there. So one field can be
 //! traced without valid values for the others, which `serde-reflection` needs.
@@ -14,6 +14,10 @@ pub type Trace = fn(&Value) -> Result<(), Stop>;
 
 /// A prefix of field names that the deserializer removes. It lets an object have a field twice, after all others.
 pub const LAST: char = char::MAX;
+/// The prefix of a field name that stands for the number after it.
+pub(super) const INDEX: char = '\u{10fffe}';
+/// The text that stands for a `null` at which the deserializer does not stop.
+pub(super) const NULL: &str = "\u{10fffe}";
 
 /// Deserializes `T` up to the first `null`.
 pub fn trace<T: DeserializeOwned>(input: &Value) -> Result<(), Stop> {
@@ -51,8 +55,8 @@ pub enum Expected {
     Enum(&'static str, &'static [&'static str]),
     /// This field, which the input lacks.
     Field(&'static str),
-    /// Each field only once. The type has accepted the first value of a repeated field.
-    NoDuplicate,
+    /// This field only once. The type has accepted its first value.
+    Duplicate(&'static str),
     /// The type does not say, or has rejected the input.
     Other,
 }
@@ -83,8 +87,8 @@ impl de::Error for Stop {
         Self::new(Expected::Enum("", names))
     }
 
-    fn duplicate_field(_: &'static str) -> Self {
-        Self::new(Expected::NoDuplicate)
+    fn duplicate_field(field: &'static str) -> Self {
+        Self::new(Expected::Duplicate(field))
     }
 
     fn missing_field(field: &'static str) -> Self {
@@ -104,6 +108,7 @@ impl Tracer<'_> {
                 Some(integer) => visitor.visit_u64(integer),
                 None => visitor.visit_f64(number.as_f64().unwrap_or_default()),
             },
+            Value::String(text) if text == NULL => visitor.visit_unit(),
             Value::String(text) => visitor.visit_str(text),
             Value::Array(items) => visitor.visit_seq(Items(items.iter())),
             Value::Object(fields) => visitor.visit_map(Fields(fields.iter(), &Value::Null)),
@@ -229,7 +234,11 @@ impl<'de> de::MapAccess<'de> for Fields<'_> {
         };
         self.1 = value;
         let name = name.trim_start_matches(LAST);
-        Ok(Some(seed.deserialize(Tracer(&name.into()))?))
+        let index = name
+            .strip_prefix(INDEX)
+            .and_then(|text| text.parse::<u64>().ok());
+        let key = index.map_or_else(|| name.into(), Value::from);
+        Ok(Some(seed.deserialize(Tracer(&key))?))
     }
 
     fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, Stop> {

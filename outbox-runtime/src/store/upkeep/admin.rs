@@ -310,15 +310,4 @@ impl Store {
         let query = self.sql.routing_store.bind(source).bind(routing);
         query.run(connection).await
     }
-
-    /// The names of the latest events of a service.
-    pub(crate) async fn recent_event_types(
-        &self,
-        connection: &mut dyn Session,
-        producer: &str,
-    ) -> Result<Vec<String>, Error> {
-        let failed = |source| Error::database("reading the names of recent events")(source);
-        let query = self.sql.recent_event_types.bind(producer);
-        query.all(connection).await.map_err(failed)
-    }
 }

@@ -5,6 +5,7 @@ pub(super) mod keys;
 pub(super) mod lease;
 mod migrate;
 pub(super) mod migration;
+pub(super) mod releases;
 pub(super) mod retention;
 pub(super) mod settings;
 #[cfg(feature = "testing")]

@@ -12,7 +12,7 @@ use outbox_runtime::jobs::{CancelOutcome, JobState};
 use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Cleaner, Retention};
-use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use self::program::{Bought, Delivered, KEYS, PARKED, Services};
 use crate::settings::{DAY, age};
@@ -35,6 +35,8 @@ on_each_database!(
     a_cancelled_job_stays_cancelled,
     #[ci(all)]
     keys_begin_a_new_lifetime,
+    #[mysql]
+    a_consumer_without_its_keys_does_not_start,
     a_renamed_consumer_keeps_its_names,
     tenants_keep_their_keys,
     an_existing_service_misses_no_event,
@@ -309,62 +311,42 @@ async fn a_service_that_started_too_early_repeats_no_further_mail<DB: TestDataba
     assert_eq!(both.run_moved("move.letter").await, [3]);
 }
 
-async fn warnings<DB: TestDatabase>(shop: Fixture<DB>) {
-    let (log, _guard) = Log::record();
-    let warnings = || log.text().matches("`outbox consumers move`").count();
+async fn a_consumer_without_its_keys_does_not_start<DB: TestDatabase>(shop: Fixture<DB>) {
     let both = Services::new(shop).await;
+    let is_refused = async |consumer| {
+        let refusal = both.moved(consumer).start().await.unwrap_err().to_string();
+        refusal.contains("`outbox consumers move`") && refusal.contains(consumer)
+    };
     both.run_old("move.letter").await;
     both.run_old("move.list").await;
+    assert!(is_refused("move.letter").await);
     both.step("move.letter").await.unwrap();
     both.run_moved("move.letter").await;
     both.run_moved("move.visits").await;
-    assert_eq!(warnings(), 0);
 
+    // An announcement is no start.
     both.buy(0..1).await;
-    let announced = both
-        .mailer
-        .outbox
-        .announce_handlers(|name| name == "move.list");
+    let mailer = &both.mailer;
+    let announced = mailer.outbox.announce_handlers(|name| name == "move.list");
     announced.await.unwrap();
-    both.run_moved("move.list").await;
-    assert_eq!(warnings(), 1);
-    assert!(log.text().contains("move.list"));
-    both.run_moved("move.list").await;
-    assert_eq!(warnings(), 1);
+    assert!(is_refused("move.list").await);
 
-    both.run_old("move.receipt").await;
-    both.run_moved("move.receipt").await;
-    assert_eq!(warnings(), 2);
+    let meant = Outbox::builder("mailer", mailer.pool.clone());
+    let meant = meant.accept_change("consumer move.list of test").build();
+    let app = both.app(&meant.unwrap(), "move.list");
+    assert_eq!(both.run(app, mailer).await, [0]);
+    both.run_moved("move.list").await;
 }
 
 /// Only a `search_path` could separate their tables.
 #[tokio::test]
-async fn reading_another_service_at_the_same_location_warns() {
-    let (log, _guard) = Log::record();
-    let warnings = || log.text().matches("`search_path`").count();
-    let shop = outbox_tests::sqlite().await;
-    let broker = DatabaseBroker::new(&shop.outbox).reading(&shop.outbox);
-    assert_eq!(warnings(), 0);
-    let _broker = broker.reading(&Outbox::new("mailer", shop.outbox.pool().clone()));
-    assert_eq!(warnings(), 1);
-}
-
-#[tokio::test]
-async fn the_first_start_without_a_move_warns_on_sqlite() {
-    warnings(outbox_tests::sqlite().await).await;
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn the_first_start_without_a_move_warns_on_postgres() {
-    warnings(outbox_tests::postgres().await).await;
-}
-
-#[cfg(feature = "mysql")]
-#[tokio::test]
-#[ignore = "needs MySQL"]
-async fn the_first_start_without_a_move_warns_on_mysql() {
-    warnings(outbox_tests::mysql().await).await;
+async fn another_service_at_the_same_location_can_not_be_read() {
+    let both = Services::new(outbox_tests::sqlite().await).await;
+    let shop = &both.shop.outbox;
+    let broker = DatabaseBroker::new(shop).reading(&Outbox::new("mailer", shop.pool().clone()));
+    let started = both.old("move.letter").broker(broker).start().await;
+    let refusal = started.unwrap_err().to_string();
+    assert!(refusal.contains("`search_path`"), "{refusal}");
 }
 
 #[tokio::test]

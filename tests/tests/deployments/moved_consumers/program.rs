@@ -136,7 +136,7 @@ impl<DB: TestDatabase> Services<DB> {
         }
     }
 
-    fn app(&self, outbox: &Outbox<DB>, consumer: &'static str) -> App<DB> {
+    pub fn app(&self, outbox: &Outbox<DB>, consumer: &'static str) -> App<DB> {
         App::new(outbox.clone())
             .broker(DatabaseBroker::new(outbox).reading(&self.shop.outbox))
             .without_table_check::<crate::site::Journal>()

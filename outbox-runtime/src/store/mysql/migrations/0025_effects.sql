@@ -123,5 +123,18 @@ CREATE TABLE IF NOT EXISTS outbox_unannounced (
 ) ENGINE InnoDB ROW_FORMAT DYNAMIC CHARACTER SET utf8mb4
 /*!80000 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */;
 
+-- The names on which stored data depends. Each row is one crate of a release that has started.
+--   crate_name  empty for the row that shows that an app with certain crates has started
+--   hash        identifies the row's crate and names
+--   declared    the names, as JSON
+CREATE TABLE IF NOT EXISTS outbox_release (
+    id BIGINT NOT NULL AUTO_INCREMENT PRIMARY KEY,
+    crate_name TEXT NOT NULL,
+    hash TEXT NOT NULL,
+    declared LONGTEXT NOT NULL,
+    started_at DATETIME(6) NOT NULL
+) ENGINE InnoDB ROW_FORMAT DYNAMIC CHARACTER SET utf8mb4
+/*!80000 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */;
+
 INSERT INTO outbox_migration (version, name, compatible_from) VALUES (25, 'effects', 1)
 ON DUPLICATE KEY UPDATE name = name;

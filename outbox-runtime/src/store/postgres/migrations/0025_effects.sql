@@ -114,19 +114,33 @@ CREATE TABLE IF NOT EXISTS outbox_unannounced (
     since       timestamptz NOT NULL
 );
 
+-- The names on which stored data depends. Each row is one crate of a release that has started.
+--   crate_name  empty for the row that shows that an app with certain crates has started
+--   hash        identifies the row's crate and names
+--   declared    the names, as JSON
+CREATE TABLE IF NOT EXISTS outbox_release (
+    id         bigint      GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    crate_name text        NOT NULL,
+    hash       text        NOT NULL,
+    declared   text        NOT NULL,
+    started_at timestamptz NOT NULL
+);
+
 DO $privileges$
 DECLARE
     events pg_class := (SELECT class FROM pg_class AS class WHERE reltype = pg_typeof(NULL::outbox_message));
-    created regtype := pg_typeof(NULL::outbox_unannounced);
+    created regtype;
     one record;
 BEGIN
-    -- A role that can raise events can use this table.
-    EXECUTE format('ALTER TABLE %s OWNER TO %s', created, events.relowner::regrole);
-    FOR one IN
-        SELECT privilege_type, CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END AS receiver
-        FROM aclexplode(events.relacl)
-    LOOP
-        EXECUTE format('GRANT %s ON %s TO %s', one.privilege_type, created, one.receiver);
+    -- A role that can raise events can use these tables.
+    FOREACH created IN ARRAY ARRAY[pg_typeof(NULL::outbox_unannounced), pg_typeof(NULL::outbox_release)] LOOP
+        EXECUTE format('ALTER TABLE %s OWNER TO %s', created, events.relowner::regrole);
+        FOR one IN
+            SELECT privilege_type, CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END AS receiver
+            FROM aclexplode(events.relacl)
+        LOOP
+            EXECUTE format('GRANT %s ON %s TO %s', one.privilege_type, created, one.receiver);
+        END LOOP;
     END LOOP;
 END
 $privileges$;

@@ -95,4 +95,16 @@ CREATE TABLE IF NOT EXISTS outbox_unannounced (
     since       INTEGER NOT NULL
 ) STRICT;
 
+-- The names on which stored data depends. Each row is one crate of a release that has started.
+--   crate_name  empty for the row that shows that an app with certain crates has started
+--   hash        identifies the row's crate and names
+--   declared    the names, as JSON
+CREATE TABLE IF NOT EXISTS outbox_release (
+    id         INTEGER PRIMARY KEY AUTOINCREMENT,
+    crate_name TEXT    NOT NULL,
+    hash       TEXT    NOT NULL,
+    declared   TEXT    NOT NULL,
+    started_at INTEGER NOT NULL
+) STRICT;
+
 INSERT INTO outbox_migration (version, name, compatible_from) VALUES (25, 'effects', 1);

@@ -69,7 +69,7 @@ pub use crate::store::{
     AggregateRows, AsRow, Backend, Change, Child, ChildRow, ChildTable, Children, Collection,
     ColumnNames, ColumnRole, ColumnTypes, CompositeId, CustomPersistence, EnumLabels, GeneratedId,
     IdPart, IdSource, Nodes, Output, Persist, RowLock, Table, TableMapping, UniqueKey, ValueObject,
-    ValueObjectRow, Values, Variants, add_nodes, load_mapped, renamed, require_values,
+    ValueObjectRow, Values, Variants, add_nodes, load_mapped, renamed,
 };
 pub use crate::unit_of_work::UnitOfWork;
 pub use sqlx::error::BoxDynError;
@@ -77,8 +77,8 @@ pub use sqlx::error::BoxDynError;
 pub use self::call::{AnswerCodec, CallFor, Returns, StorableAnswer};
 pub use self::column_types::{NotStorable, Storable, TypesOn};
 pub use self::columns::{
-    AsColumn, ColumnValue, Columns, JsonValue, add_embedded, add_json, add_value, check_column,
-    has_child_rows, key_values, unknown_discriminant, unknown_label,
+    AsColumn, ColumnValue, Columns, ConvertedType, JsonValue, add_embedded, add_json, add_value,
+    check_column, encode_stored, has_child_rows, key_values, unknown_discriminant, unknown_label,
 };
 pub use self::databases::{MaybeMySql, MaybePostgres, MaybeSqlite};
 pub use self::decode::{RaisedBy, UpcastFrom, has_name, open, open_all, upcast};

@@ -6,6 +6,7 @@ use syn::spanned::Spanned;
 use syn::{Ident, Type};
 
 use crate::item::{Column, alias, declare_checked, error_span, is_option, snake_case, unraw};
+use crate::output::register;
 use crate::runtime_path::RuntimePath;
 
 use super::expand::Body;
@@ -15,8 +16,11 @@ use super::one_column;
 pub(super) fn body(ident: &Ident, stored: &Type, column: &Column, runtime: &RuntimePath) -> Body {
     let (type_name, value) = (snake_case(&unraw(ident)), column.read_value(runtime));
     let is_option = is_option(stored, runtime);
+    let registration = quote!(#runtime::ConvertedType { id: ::core::any::TypeId::of::<#ident>(), accepts_null: #is_option });
+    let mut items = column_traits(ident, stored, runtime);
+    items.extend(register(runtime, registration));
     Body {
-        items: column_traits(ident, stored, runtime),
+        items,
         bounds: TokenStream::new(),
         has_required: quote!(!#is_option),
         add_names: quote!(names.add_own(role, #type_name);),

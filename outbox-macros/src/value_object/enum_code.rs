@@ -88,7 +88,7 @@ pub(super) fn body(
         has_required: quote!(true),
         add_names: quote!(names.add_own(role, #type_name); #keep_label #(#add_names)*),
         write: quote!(match self { #writes }),
-        read: quote!(#runtime::require_values::<__DB, Self>(match columns.value::<#label>()? { #reads }, row, first)),
+        read: quote!(::core::result::Result::Ok(match columns.value::<#label>()? { #reads })),
         types: quote!(types.value::<#label>(); #(#types)*),
     }
 }

@@ -142,13 +142,13 @@ pub(super) fn implement(
         #[automatically_derived]
         impl<'q, __DB: #runtime::Values> #sqlx::Encode<'q, __DB> for #ident
         where
-            #stored: #sqlx::Encode<'q, __DB>,
+            #stored: #sqlx::Encode<'q, __DB> + #sqlx::Type<__DB>,
         {
             fn encode_by_ref(
                 &self,
                 __buffer: &mut #database::ArgumentBuffer,
             ) -> ::core::result::Result<#sqlx::encode::IsNull, #runtime::BoxDynError> {
-                <#stored as #sqlx::Encode<'q, __DB>>::encode_by_ref(#encoded, __buffer)
+                #runtime::encode_stored::<__DB, #stored>(#encoded, __buffer)
             }
         }
 

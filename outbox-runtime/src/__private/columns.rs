@@ -1,8 +1,9 @@
-use std::any::Any;
+use std::any::{Any, TypeId};
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::value::RawValue;
+use sqlx::encode::IsNull;
 use sqlx::error::{BoxDynError, UnexpectedNullError};
 use sqlx::{Column, Database, Decode, Encode, Row, Type, TypeInfo};
 use time::{OffsetDateTime, UtcOffset};
@@ -98,10 +99,11 @@ pub fn add_json<DB: Values, T: JsonValue>(
             let is_equal = |json: &RawValue| Some(equality?(&T::from_json(json).ok()?, value));
             comparison.add_json(T::json_type(), &is_equal);
         }
-        Output::Bytes(_) | Output::Nulls(_) => output.compare_json(&value.to_unchecked_json()?)?,
+        Output::Bytes(_) => output.compare_json(&value.to_unchecked_json()?)?,
         _ => {
             // Also checks a column that counts as unchanged, because NaN and `None` have the same JSON.
             let json = value.to_json(field)?;
+            output.check_json(json.get(), field)?;
             if let Some(arguments) = output.next_argument(&|| DB::json_type().written)? {
                 let merged = stored.and_then(|stored| stored.text());
                 DB::add_json(arguments, merged.map_or(json, RawValue::to_owned))?;
@@ -114,14 +116,42 @@ pub fn add_json<DB: Values, T: JsonValue>(
 /// Adds a value that sqlx encodes.
 ///
 /// # Errors
-/// The error of sqlx, or [`UnstorableValue`] for NaN, if the database would store `NULL`.
+/// The error of sqlx, or [`UnstorableValue`] if the database would change the value.
 pub fn add_value<DB: Values, T: ColumnValue<DB> + 'static>(
     output: &mut Output<'_, DB>,
     value: &T,
     field: &'static str,
 ) -> Result<(), BoxDynError> {
     check_column::<DB>(value, field)?;
-    output.add(value)
+    output.add_field(value, Some(field))
+}
+
+/// Encodes the stored value of a newtype or an enum.
+///
+/// # Errors
+/// The error of its `Encode`.
+pub fn encode_stored<'q, DB: Values, T: Encode<'q, DB> + Type<DB> + 'static>(
+    value: &T,
+    buffer: &mut DB::ArgumentBuffer,
+) -> Result<IsNull, BoxDynError> {
+    let cut = DB::without_nanoseconds(value);
+    cut.as_ref().unwrap_or(value).encode_by_ref(buffer)
+}
+
+/// A value object with `stored_as`.
+#[derive(Debug)]
+pub struct ConvertedType {
+    /// Its type.
+    pub id: TypeId,
+    /// Whether the stored type is an `Option`. Then its conversion decides what `NULL` means.
+    pub accepts_null: bool,
+}
+
+inventory::collect!(ConvertedType);
+
+fn accepts_null(id: TypeId) -> bool {
+    let mut all = inventory::iter::<ConvertedType>.into_iter();
+    all.any(|one| one.id == id && one.accepts_null)
 }
 
 /// Adds the columns of an embedded value object.
@@ -210,7 +240,8 @@ struct ValueNode<'a, T>(&'a T);
 
 impl<DB: Values, T: ColumnValue<DB> + 'static> Node<'_, DB> for ValueNode<'_, T> {
     fn write_fields(&self, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
-        add_value(output, self.0, "children")
+        check_column::<DB>(self.0, "children")?;
+        output.add(self.0)
     }
 }
 
@@ -235,9 +266,14 @@ impl<'r, DB: Values> Columns<'r, DB> {
     ///
     /// # Errors
     /// The column and the types. The error of the `Decode` is left out, because it can contain the value.
-    pub fn value<T: Decode<'r, DB> + Type<DB>>(&mut self) -> Result<T, sqlx::Error> {
+    pub fn value<T: ColumnValue<DB> + 'static>(&mut self) -> Result<T, sqlx::Error> {
         let index = self.take(1);
-        DB::get(self.row, index).map_err(|error| self.without_value::<T>(index, error))
+        let value =
+            DB::get(self.row, index).map_err(|error| self.without_value::<T>(index, error))?;
+        if DB::is_zero_for_null(self.row, index, &value) && !accepts_null(TypeId::of::<T>()) {
+            return Err(self.undecodable::<T>(index, true));
+        }
+        Ok(value)
     }
 
     /// Reads a value from JSON.
@@ -282,12 +318,18 @@ impl<'r, DB: Values> Columns<'r, DB> {
         let sqlx::Error::ColumnDecode { source, .. } = error else {
             return error;
         };
-        if let Some(invalid) = source.downcast_ref::<InvalidValue>() {
-            return self.invalid(index, invalid.clone());
+        // On SQLite, the decoder gets an empty text for `NULL`, and reports that.
+        let is_null =
+            source.is::<UnexpectedNullError>() || self.row.is_null(index).unwrap_or(false);
+        match source.downcast_ref::<InvalidValue>() {
+            Some(invalid) if !is_null => self.invalid(index, invalid.clone()),
+            _ => self.undecodable::<T>(index, is_null),
         }
+    }
+
+    fn undecodable<T>(&self, index: usize, is_null: bool) -> sqlx::Error {
         let column = self.row.columns().get(index);
         let sql_type = column.map_or("?", |column| column.type_info().name());
-        let is_null = source.is::<UnexpectedNullError>();
         self.invalid(index, InvalidValue::in_column::<T>(sql_type, is_null))
     }
 

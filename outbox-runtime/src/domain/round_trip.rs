@@ -35,6 +35,8 @@ pub enum Loss {
     Unreadable(String),
     /// The type's `Deserialize` panics.
     Panic,
+    /// The column would round or convert the value, as this text says.
+    InColumn(String),
     /// The JSON is deserialized as another value, which differs at this path.
     Changed(String),
 }
@@ -47,6 +49,7 @@ impl fmt::Display for Loss {
                 "{path} is NaN or infinite; use a finite number, or `None`"
             ),
             Self::Unreadable(reason) => write!(f, "it can't be deserialized: {reason}"),
+            Self::InColumn(reason) => f.write_str(reason),
             Self::Panic => f.write_str("its `Deserialize` panics; return a value or an error"),
             Self::Changed(path) => write!(
                 f,

@@ -129,7 +129,7 @@ pub use mapping::{
     AggregateRegistration, AggregateRows, AsRow, Child, ChildRow, ChildTable, Children, Collection,
     ColumnNames, ColumnRole, CompositeId, Element, GeneratedId, Generates, IdPart, IdSource,
     MappingProblem, Node, Nodes, Output, Table, TableMapping, UniqueKey, ValueObject,
-    ValueObjectRow, Variants, add_nodes, load_mapped, renamed, require_values,
+    ValueObjectRow, Variants, add_nodes, load_mapped, renamed,
 };
 #[cfg(feature = "testing")]
 pub(crate) use mapping::{DumpedTable, TableDump, dump_mapped, dump_plain};

@@ -242,8 +242,8 @@ async fn doubtful_keys_and_shared_tables_are_reported<DB: Db>(fixture: Fixture<D
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn a_partitioned_table_has_each_id_once_and_a_rounded_decimal_is_reported() {
-    let (fixture, (log, _guard)) = (outbox_tests::postgres().await, Log::record());
+async fn a_partitioned_table_has_each_id_once_and_a_rounded_decimal_is_refused() {
+    let fixture = outbox_tests::postgres().await;
     let partitioned = "PRIMARY KEY (id, title)) PARTITION BY LIST (title); CREATE TABLE rest PARTITION OF menu DEFAULT";
     fixture
         .run_sql(
@@ -259,16 +259,13 @@ async fn a_partitioned_table_has_each_id_once_and_a_rounded_decimal_is_reported(
         add(&fixture, &mut menu("blue", 1, "b")).await,
         Err(Error::AlreadyExists { .. })
     ));
-    for (cents, warnings) in [(0, 0), (1_000_000, 0), (155, 1), (156, 1)] {
+    for cents in [0, 1_000_000] {
         first.dishes[0].price = Cents(cents);
         save(&fixture, &mut first).await.unwrap();
-        assert_eq!(
-            log.text()
-                .matches("`price` of the table `dish` rounds")
-                .count(),
-            warnings
-        );
     }
+    first.dishes[0].price = Cents(155);
+    let result = save(&fixture, &mut first).await;
+    assert!(matches!(result, Err(Error::Unstorable(_))), "{result:?}");
 }
 
 #[tokio::test]

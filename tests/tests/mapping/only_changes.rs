@@ -105,7 +105,7 @@ async fn unchanged_columns_keep_their_spelling_and_the_changes_of_others<DB: Db>
 
 async fn values_are_found_in_any_spelling_and_with_duplicates<DB: Db>(fixture: Fixture<DB>) {
     let mut member = create(&fixture, "").await;
-    // PostgreSQL rounds it.
+    // The save cuts it.
     member
         .visits
         .insert(member.since + time::Duration::milliseconds(999_999_999));

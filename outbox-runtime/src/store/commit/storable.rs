@@ -55,6 +55,15 @@ impl UnstorableValue {
         }
     }
 
+    /// The error for a value that its column would round or convert.
+    pub(crate) fn changed_by_column(field: &str, reason: String) -> Self {
+        Self {
+            subject: format!("the field `{field}`"),
+            place: "unchanged",
+            loss: Loss::InColumn(reason),
+        }
+    }
+
     /// The error for a newtype that refuses its own stored value.
     pub(crate) fn refused_by(newtype: &str) -> Self {
         Self {

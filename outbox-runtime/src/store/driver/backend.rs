@@ -6,6 +6,7 @@ use sqlx::query::{Query, QueryScalar};
 use sqlx::{Decode, Encode, Execute, Type};
 
 use crate::store::mapping::Syntax;
+use crate::store::mapping::conversion::Conversion;
 use crate::store::{
     AdminStore, ColumnType, DeadLetterStore, InboxStore, LeaseStore, MigrationStore, ParkingStore,
     RelayStore, RestoreStore, RetentionStore, ScheduleStore, SqlResult, TransactionStore,
@@ -65,10 +66,6 @@ pub trait Values: Syntax {
     #[doc(hidden)]
     const HAS_LATERAL: bool;
 
-    /// Whether sqlx decodes `NULL` as 0 or an empty text, instead of failing.
-    #[doc(hidden)]
-    const DECODES_NULL: bool;
-
     /// Whether a column of floats can contain NaN.
     #[doc(hidden)]
     const STORES_NAN: bool;
@@ -108,13 +105,32 @@ pub trait Values: Syntax {
         value: &T,
     ) -> Result<IsNull, BoxDynError>;
 
-    /// The decimal places that a decimal needs, from bytes that begin with the result of `encode`.
+    /// Adds a value for a column that changes some values. It cuts a time, and refuses another value that would change.
     #[doc(hidden)]
-    fn decimal_places(_encoded: &[u8]) -> Option<i64> {
+    fn add_converted<'a>(
+        arguments: &mut Self::Arguments,
+        value: &'a dyn Encode<'a, Self>,
+        ty: ColumnType<Self>,
+        conversion: &'a Conversion,
+    ) -> Result<(), BoxDynError>;
+
+    /// A copy of a time with whole microseconds, if sqlx could round the value up.
+    #[doc(hidden)]
+    fn without_nanoseconds<T: Type<Self> + 'static>(_value: &T) -> Option<T> {
         None
     }
 
-    /// Removes from such bytes how many zeros the decimal displays at its end.
+    /// Whether a column is `NULL`, and sqlx has returned 0 or an empty text or blob for it, instead of failing.
+    #[doc(hidden)]
+    fn is_zero_for_null<'a>(
+        _row: &Self::Row,
+        _index: usize,
+        _value: &'a dyn Encode<'a, Self>,
+    ) -> bool {
+        false
+    }
+
+    /// Removes from the result of `encode` how many zeros a decimal displays at its end.
     #[doc(hidden)]
     fn normalize_decimal(_encoded: &mut Vec<u8>) {}
 

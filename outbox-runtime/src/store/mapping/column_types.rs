@@ -29,6 +29,11 @@ impl<DB: Database> ColumnType<DB> {
         }
     }
 
+    /// Whether a stored value of this type can be loaded.
+    pub(crate) fn can_decode(&self, stored: &DB::TypeInfo) -> bool {
+        (self.can_decode)(stored)
+    }
+
     pub(crate) fn is_option(&self) -> bool {
         self.inside_option().is_some()
     }
@@ -65,7 +70,7 @@ impl<DB: Database> ColumnType<DB> {
         stored: &DB::TypeInfo,
         declared: &str,
     ) -> Option<ColumnMismatch> {
-        match (self.can_decode)(stored) {
+        match self.can_decode(stored) {
             true => None,
             false => Some(self.mismatch_with(column, declared)),
         }

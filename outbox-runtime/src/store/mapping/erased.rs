@@ -68,15 +68,15 @@ impl<DB: Backend, A: Persist<DB>> AnyAggregate<DB> for A {
     }
 
     fn add_id(&self, output: &mut Output<'_, DB>) -> Written {
-        match output {
-            Output::Arguments(arguments) => self.bind_id(arguments),
+        match output.all_arguments(0) {
+            Some(arguments) if !A::__LOADS_MAPPED => self.bind_id(arguments),
             _ => A::write_id(Aggregate::id(self), output),
         }
     }
 
     fn add_fields(&self, output: &mut Output<'_, DB>) -> Written {
-        match output {
-            Output::Arguments(arguments) => self.bind_others(arguments),
+        match output.all_arguments(0) {
+            Some(arguments) if !A::__LOADS_MAPPED => self.bind_others(arguments),
             _ => self.__write_fields(output),
         }
     }

@@ -8,6 +8,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use super::child::Collection;
+use super::conversion::{ColumnRule, Conversion};
 use super::foreign_keys::ForeignKeys;
 use super::output::split_columns;
 use super::problem::MappingProblem;
@@ -38,6 +39,8 @@ pub(crate) struct Facts {
     /// Whether a save may start a trigger that reads or changes other rows.
     pub(crate) has_side_effects: bool,
     read_at: Instant,
+    /// Set if a save has refused a value, because a migration may have widened its column.
+    pub(super) is_doubtful: AtomicBool,
 }
 
 #[derive(Debug, Default)]
@@ -60,8 +63,12 @@ pub(crate) struct TableFacts {
     pub(super) restore_key: Option<Vec<String>>,
     /// Whether a trigger may change the aggregate's version when this table is written.
     pub(super) changes_version: bool,
-    /// The written columns that round: the index, the decimal places, and whether that was reported.
-    decimals: Vec<(usize, i64, AtomicBool)>,
+    /// The indexes of the written columns with fixed decimal places.
+    decimals: Vec<usize>,
+    /// For each column of its id. For children, those of the entities above come first.
+    pub(super) id_rules: Vec<Option<ColumnRule>>,
+    /// For each written column.
+    pub(super) rules: Vec<Option<ColumnRule>>,
 }
 
 impl TableFacts {
@@ -76,7 +83,7 @@ impl TableFacts {
             return Some(fields.into());
         }
         let mut columns = Vec::from_iter(split_columns(fields).into_iter().map(<[u8]>::to_vec));
-        for (index, ..) in &self.decimals {
+        for index in &self.decimals {
             DB::normalize_decimal(&mut columns[*index]);
         }
         Some(columns.concat().into())
@@ -103,17 +110,10 @@ impl Facts {
             problem: mapping.problem.clone(),
             has_side_effects: false,
             read_at: Instant::now(),
+            is_doubtful: AtomicBool::new(false),
         };
-        for (table, facts) in mapping.tables().zip(&mut facts.parts) {
-            for (index, name) in table.columns.written.iter().enumerate() {
-                let scale = facts
-                    .stored
-                    .column::<DB>(name)
-                    .and_then(|column| column.scale);
-                facts
-                    .decimals
-                    .extend(scale.map(|scale| (index, scale, AtomicBool::new(false))));
-            }
+        for part in 0..facts.parts.len() {
+            facts.find_rules::<DB>(part);
         }
         for (table, part) in mapping.tables().zip(&facts.parts) {
             if let Some(engine) = part.stored.unsafe_engine.clone() {
@@ -131,6 +131,24 @@ impl Facts {
             facts.find_unmapped_data::<DB>(part);
         }
         facts
+    }
+
+    /// The part of its owner must be done.
+    fn find_rules<DB: Backend>(&mut self, part: usize) {
+        let table = self.mapping.table(part);
+        let child = (part > 0).then(|| self.mapping.child(part));
+        let above = child
+            .filter(|child| child.owner > 0)
+            .map(|child| self.parts[child.owner].id_rules.clone());
+        let (facts, field) = (&mut self.parts[part], child.map(|child| child.field));
+        let rules = |columns| ColumnRule::of_columns::<DB>(columns, table, &facts.stored, field);
+        facts.id_rules = [above.unwrap_or_default(), rules(&table.columns.ids)].concat();
+        facts.rules = rules(&table.columns.written);
+        for (index, rule) in facts.rules.iter().enumerate() {
+            if let Some(Conversion::Decimal(_)) = rule.as_ref().map(|rule| &rule.conversion) {
+                facts.decimals.push(index);
+            }
+        }
     }
 
     fn examine_triggers(&mut self) {
@@ -299,28 +317,6 @@ impl Facts {
             self.parts[below].stored.has_row_security || mapping.child(below).parent.iter().any(is_read)
         })
     }
-
-    /// Warns if a column rounds one of the encoded `fields`.
-    pub(super) fn report_rounding<DB: Backend>(&self, part: usize, fields: Option<&[u8]>) {
-        let (table, decimals) = (self.mapping.table(part), &self.parts[part].decimals);
-        let values = fields
-            .filter(|_| !decimals.is_empty())
-            .map(split_columns)
-            .unwrap_or_default();
-        for (index, scale, is_reported) in decimals {
-            let places = values
-                .get(*index)
-                .and_then(|value| DB::decimal_places(value));
-            if places > Some(*scale) && !is_reported.swap(true, Ordering::Relaxed) {
-                tracing::warn!(
-                    parent: None,
-                    "the column `{}` of the table `{table}` rounds a value to {scale} decimal places, so the row and its \
-                     events can have different numbers; round the value before you assign it",
-                    table.columns.written[*index],
-                );
-            }
-        }
-    }
 }
 
 /// Whether a trigger may do more than set columns of its row, such as `updated_at`. The text can be hidden.
@@ -355,7 +351,9 @@ pub(crate) struct KnownFacts(Mutex<HashMap<usize, Arc<Facts>>>);
 impl KnownFacts {
     pub(crate) fn get(&self, mapping: &TableMapping) -> Option<Arc<Facts>> {
         let facts = lock(&self.0).get(&ptr::from_ref(mapping).addr()).cloned();
-        facts.filter(|facts| facts.read_at.elapsed() < MAX_AGE)
+        facts.filter(|facts| {
+            facts.read_at.elapsed() < MAX_AGE && !facts.is_doubtful.load(Ordering::Relaxed)
+        })
     }
 
     pub(crate) async fn read<DB: Backend>(

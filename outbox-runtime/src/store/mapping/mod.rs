@@ -18,6 +18,7 @@
 //! | `scan.rs` | reads all aggregates of a type in pages |
 //! | `snapshot.rs`, `reload.rs` | the rows as they were loaded or saved |
 //! | `facts.rs` | what the catalog says about the tables |
+//! | `conversion.rs` | the columns that would change a value |
 //! | `foreign_keys.rs` | the order of tables and rows that refer to each other |
 //! | `matching.rs`, `similar.rs`, `comparison.rs`, `changes.rs` | find the changed rows and columns, without I/O |
 //! | `stored_json.rs` | keeps what the program has not changed in a JSON column |
@@ -34,6 +35,7 @@ mod child;
 mod child_table;
 pub(super) mod column_types;
 mod comparison;
+pub(super) mod conversion;
 mod erased;
 mod facts;
 mod foreign_keys;
@@ -94,7 +96,7 @@ pub(crate) use stored_json::JsonType;
 pub use table::Table;
 pub use unique_key::UniqueKey;
 pub(crate) use unique_key::{DeclaredKey, MissedKey};
-pub use value_object::{CompositeId, IdPart, ValueObject, ValueObjectRow, require_values};
+pub use value_object::{CompositeId, IdPart, ValueObject, ValueObjectRow};
 pub(super) use version::VersionCheck;
 
 /// The tables and columns of an aggregate. `#[aggregate]` generates it.

@@ -4,8 +4,9 @@ use sqlx::error::BoxDynError;
 use sqlx::{Encode, Type};
 
 use super::comparison::Comparison;
+use super::conversion::{Affinity, ColumnRule, Conversion, WouldChange};
 use super::stored_json::StoredJson;
-use crate::store::{ColumnTypes, Values};
+use crate::store::{ColumnType, ColumnTypes, Values};
 
 /// The bytes of each column end with their length. This bit is set instead for a `NULL`, which has none.
 const NULL: u32 = 1 << 31;
@@ -16,7 +17,7 @@ const JSON: u32 = 1 << 30;
 pub enum Output<'a, DB: Values> {
     /// Binds them to a statement.
     Arguments(&'a mut DB::Arguments),
-    /// Binds only some of them.
+    /// Binds some or all of them to a write.
     Selected {
         /// The arguments of the statement.
         arguments: &'a mut DB::Arguments,
@@ -24,6 +25,8 @@ pub enum Output<'a, DB: Values> {
         columns: &'a [bool],
         /// Whether each is replaced by a `NULL` of its type.
         as_nulls: bool,
+        /// For each column, how it would change a value.
+        rules: &'a [Option<ColumnRule>],
         /// The texts that are bound in place of JSON fields.
         json: &'a [StoredJson],
         /// The index of the next column.
@@ -33,8 +36,6 @@ pub enum Output<'a, DB: Values> {
     Compared(&'a mut DB::Arguments),
     /// Appends bytes that are equal only if the database would receive equal values.
     Bytes(&'a mut Vec<u8>),
-    /// Appends for each whether it is `NULL`.
-    Nulls(&'a mut Vec<bool>),
     /// Compares them with the stored row.
     Changes(Comparison<'a>),
 }
@@ -44,43 +45,103 @@ impl<'a, DB: Values> Output<'a, DB> {
         arguments: &'a mut DB::Arguments,
         columns: &'a [bool],
         as_nulls: bool,
+        rules: &'a [Option<ColumnRule>],
         json: &'a [StoredJson],
     ) -> Self {
-        match as_nulls || columns.contains(&false) || !json.is_empty() {
-            true => Self::Selected {
-                arguments,
-                columns,
-                as_nulls,
-                json,
-                next: 0,
-            },
-            false => Self::Arguments(arguments),
+        Self::Selected {
+            arguments,
+            columns,
+            as_nulls,
+            rules,
+            json,
+            next: 0,
         }
     }
 
     /// Adds a value.
     ///
     /// # Errors
-    /// The error of the value's `Encode`.
+    /// The error of the value's `Encode`, or a value that its column would change.
     pub fn add<T: for<'q> Encode<'q, DB> + Type<DB> + 'static>(
         &mut self,
         value: &T,
     ) -> Result<(), BoxDynError> {
-        match self {
-            Self::Compared(arguments) => DB::add_compared(arguments, value)?,
-            Self::Bytes(bytes) => {
-                let start = bytes.len();
-                let is_null = !append_plain(bytes, value) && DB::encode(bytes, value)?.is_null();
-                end_column(bytes, start, if is_null { NULL } else { 0 })?;
-            }
-            Self::Nulls(nulls) => nulls.push(DB::encode(&mut Vec::new(), value)?.is_null()),
-            _ => {
-                if let Some(arguments) = self.next_argument(&T::type_info)? {
-                    DB::add(arguments, value)?;
-                }
-            }
+        self.add_field(value, None)
+    }
+
+    /// Adds a value. An error names the `field`.
+    pub(crate) fn add_field<T: for<'q> Encode<'q, DB> + Type<DB> + 'static>(
+        &mut self,
+        value: &T,
+        field: Option<&str>,
+    ) -> Result<(), BoxDynError> {
+        if let Self::Bytes(bytes) = self {
+            let start = bytes.len();
+            let is_null = !append_plain(bytes, value) && DB::encode(bytes, value)?.is_null();
+            return end_column(bytes, start, if is_null { NULL } else { 0 });
         }
-        Ok(())
+        let cut = DB::without_nanoseconds(value);
+        let (value, rule) = (cut.as_ref().unwrap_or(value), self.next_rule());
+        if let Self::Compared(arguments) = self {
+            return DB::add_compared(arguments, value);
+        }
+        match (self.next_argument(&T::type_info)?, rule) {
+            (Some(arguments), Some(rule)) => {
+                DB::add_converted(arguments, value, ColumnType::of::<T>(), &rule.conversion)
+                    .map_err(|error| rule.explain(error, field))
+            }
+            (Some(arguments), None) => DB::add(arguments, value),
+            (None, _) => Ok(()),
+        }
+    }
+
+    /// The rule of the next column, if that is written.
+    fn next_rule(&self) -> Option<&'a ColumnRule> {
+        match *self {
+            Self::Selected {
+                columns,
+                as_nulls: false,
+                rules,
+                next,
+                ..
+            } if columns.get(next) != Some(&false) => rules.get(next)?.as_ref(),
+            _ => None,
+        }
+    }
+
+    /// Fails if the JSON for the next column is a number that SQLite would not keep as a text.
+    pub(crate) fn check_json(&self, json: &str, field: &str) -> Result<(), BoxDynError> {
+        let is_number = json.starts_with(|first: char| first == '-' || first.is_ascii_digit());
+        match self.next_rule().filter(|_| is_number) {
+            Some(rule)
+                if matches!(
+                    rule.conversion,
+                    Conversion::Affinity(Affinity::Number | Affinity::Real)
+                ) =>
+            {
+                Err(rule.explain(WouldChange.into(), Some(field)))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// The arguments for hand-written code that binds the next `count` columns. `None` unless all are bound.
+    pub(super) fn all_arguments(&mut self, count: usize) -> Option<&mut DB::Arguments> {
+        match self {
+            Self::Arguments(arguments) | Self::Compared(arguments) => Some(arguments),
+            Self::Selected {
+                arguments,
+                columns,
+                as_nulls: false,
+                json: [],
+                next,
+                ..
+            } if !columns.contains(&false) => {
+                *next += count;
+                Some(arguments)
+            }
+            _ => None,
+        }
     }
 
     /// The arguments to which the caller must bind the next column, unless that is skipped or replaced.
@@ -105,7 +166,7 @@ impl<'a, DB: Values> Output<'a, DB> {
                 comparison.add_value::<DB>(ty);
                 Ok(None)
             }
-            Self::Bytes(_) | Self::Nulls(_) => Ok(None),
+            Self::Bytes(_) => Ok(None),
         }
     }
 
@@ -117,16 +178,12 @@ impl<'a, DB: Values> Output<'a, DB> {
         }
     }
 
-    /// Adds a JSON text that is not bound to a statement. JSON's `null` stands for `NULL` too.
+    /// Adds a JSON text that is not bound to a statement.
     pub(crate) fn compare_json(&mut self, json: &str) -> Result<(), BoxDynError> {
-        match self {
-            Self::Bytes(bytes) => {
-                let start = bytes.len();
-                bytes.extend(json.as_bytes());
-                end_column(bytes, start, JSON)?;
-            }
-            Self::Nulls(nulls) => nulls.push(json == "null"),
-            _ => {}
+        if let Self::Bytes(bytes) = self {
+            let start = bytes.len();
+            bytes.extend(json.as_bytes());
+            end_column(bytes, start, JSON)?;
         }
         Ok(())
     }
@@ -146,7 +203,6 @@ impl<'a, DB: Values> Output<'a, DB> {
         for column in types.all() {
             match self {
                 Self::Bytes(bytes) => bytes.extend((NULL | variant).to_le_bytes()),
-                Self::Nulls(nulls) => nulls.push(true),
                 _ => {
                     if let Some(arguments) = self.next_argument(&|| column.written.clone())? {
                         DB::add_null(arguments, &column.written)?;

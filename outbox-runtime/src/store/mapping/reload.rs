@@ -63,7 +63,7 @@ impl Facts {
         for (part, was_inserted) in parts {
             let (matches, own, loaded) = (&all[part], &mut own.parts[part], &loaded.parts[part]);
             for (loaded_owner, owner) in all[self.mapping.child(part).owner].pairs() {
-                // The database has changed these values at the insert, such as a time that it has rounded.
+                // The database has changed these values at the insert, such as a time that was cut.
                 let missing = Vec::from_iter(
                     own.of_owner(owner)
                         .filter(|row| was_inserted[*row] && matches.old_of[*row].is_none()),

@@ -1,7 +1,7 @@
 //! Turns a saved aggregate into writes of a batch, and binds their arguments.
 
 use std::sync::Arc;
-use std::sync::atomic::AtomicI64;
+use std::sync::atomic::{AtomicI64, Ordering};
 
 use sqlx::error::BoxDynError;
 
@@ -101,7 +101,6 @@ impl<DB: Backend> Save<'_, DB> {
             Change::Update => WriteStep::Update,
             Change::Delete => WriteStep::Archive,
         };
-        facts.report_rounding::<DB>(0, fields);
         self.add_root(step, node, &changes.written, &changes.json, root.version())?;
         self.require_event(changes.needs_event())?;
         new.parts[0].rows[0].json = changes.json;
@@ -117,7 +116,7 @@ impl<DB: Backend> Save<'_, DB> {
         }
         if changes_version {
             let mut arguments = DB::Arguments::default();
-            let bound = node.write_id(&mut Output::Arguments(&mut arguments));
+            let bound = node.write_id(&mut ids(facts, 0, false, &mut arguments));
             bound
                 .and(DB::add_i64(&mut arguments, root.version()))
                 .map_err(|error| self.not_encoded(error))?;
@@ -206,7 +205,7 @@ impl<DB: Backend> Save<'_, DB> {
                 }
             }
             self.add(WriteStep::DeleteChildren { part }, &[], 0, &|arguments| {
-                node.write_id(&mut Output::Arguments(arguments))
+                node.write_id(&mut ids(facts, 0, false, arguments))
             })?;
             if facts.parts[part].has_triggers() {
                 // A statement can't delete a row that one of its triggers has updated.
@@ -263,17 +262,20 @@ impl<DB: Backend> Save<'_, DB> {
         json: &[StoredJson],
         version: i64,
     ) -> Result<(), Error> {
-        let expected_version = self.expected_version;
+        let (facts, expected_version) = (self.facts, self.expected_version);
         self.add(step, columns, 1, &|arguments| {
             if step == WriteStep::Insert {
-                node.write_id(&mut Output::Arguments(arguments))?;
+                node.write_id(&mut ids(facts, 0, false, arguments))?;
             }
             if step.writes_fields() {
-                node.write_fields(&mut Output::selecting(arguments, columns, false, json))?;
+                let rules = &facts.parts[0].rules;
+                node.write_fields(&mut Output::selecting(
+                    arguments, columns, false, rules, json,
+                ))?;
                 DB::add_i64(arguments, version)?;
             }
             if step != WriteStep::Insert {
-                node.write_id(&mut Output::Arguments(arguments))?;
+                node.write_id(&mut ids(facts, 0, false, arguments))?;
                 DB::add_i64(arguments, expected_version)?;
             }
             Ok(())
@@ -291,12 +293,12 @@ impl<DB: Backend> Save<'_, DB> {
     ) -> Result<(), Error> {
         let facts = self.facts;
         // At most two paths of ids, the fields, a fingerprint and two positions.
-        let ids: usize = facts
+        let id_columns: usize = facts
             .mapping
             .tables()
             .map(|table| table.columns.ids.len())
             .sum();
-        let width = 2 * ids + columns.iter().filter(|is_written| **is_written).count() + 3;
+        let width = 2 * id_columns + columns.iter().filter(|is_written| **is_written).count() + 3;
         let most = MAX_CHILDREN.min(1 << (MAX_ARGUMENTS / width).max(1).ilog2());
         for (number, chunk) in rows.chunks(most).enumerate() {
             let write = ChildWrite {
@@ -315,7 +317,9 @@ impl<DB: Backend> Save<'_, DB> {
                 columns,
                 chunk.len(),
                 &|arguments| {
-                    sources.root.write_id(&mut Output::Arguments(arguments))?;
+                    sources
+                        .root
+                        .write_id(&mut ids(facts, 0, false, arguments))?;
                     DB::add_i64(arguments, i64::try_from(chunk.len())?)?;
                     for (index, row) in chunk.iter().cycle().take(write.rows).enumerate() {
                         sources.bind(
@@ -377,7 +381,10 @@ impl<DB: Backend> Save<'_, DB> {
             return self.refused(problem.clone());
         }
         match source.downcast::<UnstorableValue>() {
-            Ok(value) => Error::Unstorable(value.of_aggregate(self.aggregate_type)),
+            Ok(value) => {
+                self.facts.is_doubtful.store(true, Ordering::Relaxed);
+                Error::Unstorable(value.of_aggregate(self.aggregate_type))
+            }
             Err(source) => Error::Column {
                 aggregate_type: self.aggregate_type,
                 source,
@@ -393,6 +400,16 @@ impl<DB: Backend> Save<'_, DB> {
     }
 }
 
+/// The output for the id of a row. A condition needs it too, because a time in an id is cut when it is inserted.
+fn ids<'a, DB: Backend>(
+    facts: &'a Facts,
+    part: usize,
+    as_nulls: bool,
+    arguments: &'a mut DB::Arguments,
+) -> Output<'a, DB> {
+    Output::selecting(arguments, &[], as_nulls, &facts.parts[part].id_rules, &[])
+}
+
 impl<DB: Backend> Sources<'_, '_, DB> {
     /// Binds the arguments of one row, as [`ChildWrite`] lists them.
     fn bind(
@@ -406,11 +423,8 @@ impl<DB: Backend> Sources<'_, '_, DB> {
     ) -> Result<(), BoxDynError> {
         let (part, child) = (write.part, facts.mapping.child(write.part));
         if let Some((old, position)) = row.old {
-            self.old.write_path(
-                part,
-                old,
-                &mut Output::selecting(arguments, &[], is_filler, &[]),
-            )?;
+            self.old
+                .write_path(part, old, &mut ids(facts, part, is_filler, arguments))?;
             if child.has_fingerprints() {
                 DB::add_bytes(
                     arguments,
@@ -421,17 +435,17 @@ impl<DB: Backend> Sources<'_, '_, DB> {
         }
         if let Some(new) = row.new {
             if row.old.is_none() || write.action.sets_owner() {
-                self.new.write_path(
-                    part,
-                    new,
-                    &mut Output::selecting(arguments, &[], is_filler, &[]),
-                )?;
+                self.new
+                    .write_path(part, new, &mut ids(facts, part, is_filler, arguments))?;
             }
             if columns.contains(&true) {
-                facts.report_rounding::<DB>(part, self.new.parts[part].fields(new));
-                let json = &self.new.parts[part].rows[new].json;
-                self.nodes[part][new]
-                    .write_fields(&mut Output::selecting(arguments, columns, is_filler, json))?;
+                let (rules, json) = (
+                    &facts.parts[part].rules,
+                    &self.new.parts[part].rows[new].json,
+                );
+                self.nodes[part][new].write_fields(&mut Output::selecting(
+                    arguments, columns, is_filler, rules, json,
+                ))?;
             }
         }
         if child.position.is_some() && write.action.sets_position() {

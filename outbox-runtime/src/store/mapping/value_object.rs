@@ -1,9 +1,7 @@
 use sqlx::error::BoxDynError;
-use sqlx::{Column as _, Row as _};
 
 use super::names::{ColumnNames, ColumnRole};
 use super::output::Output;
-use crate::error::error_text::Reason;
 use crate::store::{ColumnTypes, Row as _, Values};
 
 /// A value object that is stored in columns of its aggregate's table, or in a table of children.
@@ -61,9 +59,9 @@ pub trait ValueObjectRow<DB: Values>: Sized {
     /// # Errors
     /// The error of a field's `Encode`.
     fn write(&self, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
-        match output {
-            Output::Arguments(arguments) | Output::Compared(arguments) => self.bind(arguments),
-            _ => Err("an optional value object or a child needs `#[value_object]`".into()),
+        match output.all_arguments(Self::COLUMN_COUNT) {
+            Some(arguments) => self.bind(arguments),
+            None => Err("an optional value object or a child needs `#[value_object]`".into()),
         }
     }
 
@@ -127,45 +125,10 @@ impl<DB: Values, V: ValueObjectRow<DB>> ValueObjectRow<DB> for Option<V> {
         if (first..first + V::COLUMN_COUNT).all(|column| row.is_null(column).unwrap_or(false)) {
             return Ok(None);
         }
-        require_values(V::read(row, first)?, row, first).map(Some)
+        V::read(row, first).map(Some)
     }
 
     fn column_types(types: &mut ColumnTypes<DB>) {
         V::column_types(types);
-    }
-}
-
-/// Returns a value object that was read from the columns from index `first` on.
-///
-/// # Errors
-/// If a required field was decoded from `NULL`.
-pub fn require_values<DB: Values, V: ValueObjectRow<DB>>(
-    value: V,
-    row: &DB::Row,
-    first: usize,
-) -> Result<V, sqlx::Error> {
-    let is_null = |column: usize| row.is_null(column).unwrap_or(false);
-    let columns = first..first + V::COLUMN_COUNT;
-    if !DB::DECODES_NULL || !columns.clone().any(is_null) {
-        return Ok(value);
-    }
-    // A field is optional if the value that it has got from `NULL` is written as `NULL`.
-    let mut written = Vec::new();
-    let _ = value.write(&mut Output::Nulls(&mut written));
-    match columns
-        .zip(written)
-        .find(|(column, stays_null)| !stays_null && is_null(*column))
-    {
-        Some((column, _)) => Err(incomplete::<DB>(row, column)),
-        None => Ok(value),
-    }
-}
-
-fn incomplete<DB: Values>(row: &DB::Row, column: usize) -> sqlx::Error {
-    let name = row.columns().get(column).map(|column| column.name());
-    let reason = "unexpected NULL, although other columns of its value object have values";
-    sqlx::Error::ColumnDecode {
-        index: name.unwrap_or("?").to_owned(),
-        source: Reason(reason.to_owned()).into(),
     }
 }

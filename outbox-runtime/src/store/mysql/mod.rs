@@ -7,6 +7,7 @@ mod admin;
 mod arguments;
 mod business_keys;
 mod connection;
+mod conversion;
 mod counters;
 mod dialect;
 mod events;

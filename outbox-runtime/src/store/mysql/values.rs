@@ -8,7 +8,9 @@ use sqlx::types::Json;
 use sqlx::{AssertSqlSafe, Column, Decode, Encode, Row as _, Type, TypeInfo};
 
 use super::arguments::{Records, add_record, type_of};
+use super::conversion::fit;
 use crate::store::driver::backend::split_query;
+use crate::store::mapping::conversion::{Conversion, WouldChange};
 use crate::store::{ColumnType, Row, SqlResult, Values};
 
 impl Values for MySql {
@@ -16,7 +18,6 @@ impl Values for MySql {
     const NOW: &'static str = "utc_timestamp(6)";
     const WITH_OWN_ID: &'static str = "";
     const HAS_LATERAL: bool = false;
-    const DECODES_NULL: bool = false;
     const STORES_NAN: bool = false;
     const CONVERTS_TO_UTC: bool = true;
 
@@ -42,8 +43,20 @@ impl Values for MySql {
         value.encode_by_ref(bytes)
     }
 
-    fn decimal_places(encoded: &[u8]) -> Option<i64> {
-        i64::try_from(split_decimal(encoded)?.1.len()).ok()
+    fn add_converted<'a>(
+        arguments: &mut MySqlArguments,
+        value: &'a dyn Encode<'a, Self>,
+        ty: ColumnType<Self>,
+        conversion: &'a Conversion,
+    ) -> Result<(), BoxDynError> {
+        let (ty, mut bytes) = (value.produces().unwrap_or(ty.written), Vec::new());
+        if value.encode_by_ref(&mut bytes)?.is_null() {
+            bytes.clear();
+        }
+        match fit(conversion, &ty, &mut bytes) {
+            Some(false) => Err(WouldChange.into()),
+            _ => add_record(arguments, &ty, &bytes),
+        }
     }
 
     fn normalize_decimal(encoded: &mut Vec<u8>) {

@@ -18,7 +18,9 @@ use sqlx::{
     ValueRef,
 };
 
+use super::conversion::{Converted, without_nanoseconds};
 use crate::store::driver::backend::split_query;
+use crate::store::mapping::conversion::Conversion;
 use crate::store::{
     Backend, ColumnType, Names, PooledSession, ServerState, SqlResult, TransactionStore, Values,
 };
@@ -172,7 +174,6 @@ impl Values for Postgres {
     const NOW: &'static str = "now()";
     const WITH_OWN_ID: &'static str = " OVERRIDING SYSTEM VALUE";
     const HAS_LATERAL: bool = true;
-    const DECODES_NULL: bool = false;
 
     /// Compared with a `text`, a `citext` column is case-sensitive, and neither its index nor that of a `char(n)` is used.
     fn add_compared<T: for<'q> Encode<'q, Self> + Type<Self>>(
@@ -200,24 +201,27 @@ impl Values for Postgres {
         encoded
     }
 
-    /// A `numeric` has 16-bit words: the number of digits in base 10,000, the exponent of the first one, the sign, the
-    /// displayed places, and the digits.
-    fn decimal_places(encoded: &[u8]) -> Option<i64> {
-        let mut words = encoded
-            .as_chunks()
-            .0
-            .iter()
-            .map(|word| i64::from(i16::from_be_bytes(*word)));
-        let (count, exponent) = (usize::try_from(words.next()?).ok()?, words.next()?);
-        let digits = words.skip(2).take(count).zip(0..);
-        let (last, index) = digits.filter(|(digit, _)| *digit != 0).last()?;
-        let zeros: i64 = [10, 100, 1_000]
-            .map(|power| i64::from(last % power == 0))
-            .iter()
-            .sum();
-        Some(4 * (index - exponent) - zeros)
+    fn add_converted<'a>(
+        arguments: &mut PgArguments,
+        value: &'a dyn Encode<'a, Self>,
+        ty: ColumnType<Self>,
+        conversion: &'a Conversion,
+    ) -> Result<(), BoxDynError> {
+        arguments.add(Converted {
+            value,
+            ty: ty.written,
+            conversion,
+        })
     }
 
+    fn without_nanoseconds<T: Type<Self> + 'static>(value: &T) -> Option<T> {
+        if !T::type_info().name().starts_with("TIMESTAMP") {
+            return None;
+        }
+        without_nanoseconds(value)?.downcast().ok().map(|cut| *cut)
+    }
+
+    /// The fourth 16-bit word of a `numeric` has its displayed places.
     fn normalize_decimal(encoded: &mut Vec<u8>) {
         if let [_, _, _, displayed_places, ..] = encoded.as_chunks_mut().0 {
             *displayed_places = [0, 0];
@@ -350,6 +354,7 @@ impl Decode<'_, Postgres> for Integer {
 
 #[cfg(test)]
 mod tests {
+    use super::super::conversion::decimal_places;
     use super::*;
 
     #[test]
@@ -359,7 +364,7 @@ mod tests {
                 .map(i16::to_be_bytes)
                 .concat();
             Postgres::normalize_decimal(&mut bytes);
-            (Postgres::decimal_places(&bytes), bytes)
+            (decimal_places(&bytes), bytes)
         };
         assert_eq!(decimal(5_000, 1), decimal(5_000, 2));
         assert_ne!(decimal(5_000, 2), decimal(6_000, 2));

@@ -4,6 +4,7 @@ mod admin;
 mod backend;
 mod combined_write;
 mod commit_sql;
+mod conversion;
 mod dead_letters;
 mod dialect;
 mod events;

@@ -2,8 +2,9 @@ use sqlx::sqlite::{SqliteConnection, SqliteTypeInfo};
 use sqlx::{AssertSqlSafe, Sqlite, Type, TypeInfo};
 
 use crate::store::driver::row::{FromRow, decode};
+use crate::store::mapping::conversion::{Affinity, Conversion};
 use crate::store::{
-    AdminStore, ColumnMismatch, ColumnType, Dialect, SqlResult, StoredTable, Table,
+    AdminStore, ColumnMismatch, ColumnType, Dialect, SqlResult, StoredColumn, StoredTable, Table,
 };
 
 const FIND: &str = include_str!("sql/table_find.sql");
@@ -46,12 +47,9 @@ impl AdminStore for Sqlite {
         columns: &[(&str, &ColumnType<Self>)],
     ) -> SqlResult<Vec<ColumnMismatch>> {
         let mismatch = |(name, wanted): &(&str, &ColumnType<Self>)| {
-            let declared = &stored.column::<Self>(name)?.declared_type;
-            wanted.mismatch(
-                name,
-                &stored_type(wanted.written.clone(), declared),
-                declared,
-            )
+            let column = stored.column::<Self>(name)?;
+            let found = stored_type(wanted.written.clone(), column);
+            wanted.mismatch(name, &found, &column.declared_type)
         };
         let mut mismatches: Vec<_> = columns.iter().filter_map(mismatch).collect();
         if mismatches.is_empty() {
@@ -106,27 +104,17 @@ async fn id_mismatch(
 
 /// Returns the type that a value has after SQLite has stored it.
 ///
-/// SQLite columns accept values of every type, but convert numbers according to the declared type:
-/// <https://sqlite.org/datatype3.html#determination_of_column_affinity>. Texts are only converted if they look like
-/// numbers, so this function returns their type unchanged.
-fn stored_type(written: SqliteTypeInfo, declared: &str) -> SqliteTypeInfo {
-    let declared = declared.to_ascii_uppercase();
-    let has = |words: &[&str]| words.iter().any(|word| declared.contains(word));
-    let is_integer = matches!(written.name(), "INTEGER" | "BOOLEAN");
-    let is_real = written.name() == "REAL";
-    if !is_integer && !is_real {
-        written
-    } else if has(&["INT"]) {
-        <i64 as Type<Sqlite>>::type_info()
-    } else if has(&["CHAR", "CLOB", "TEXT"]) {
-        <String as Type<Sqlite>>::type_info()
-    } else if declared.is_empty() || has(&["BLOB", "ANY"]) {
-        written
-    } else if has(&["REAL", "FLOA", "DOUB"]) {
-        <f64 as Type<Sqlite>>::type_info()
-    } else {
-        // SQLite stores a float without a fraction as an integer.
-        <i64 as Type<Sqlite>>::type_info()
+/// Texts are only converted if they look like numbers, so a save checks each one, and their type is returned unchanged.
+fn stored_type(written: SqliteTypeInfo, column: &StoredColumn) -> SqliteTypeInfo {
+    let is_number = matches!(written.name(), "INTEGER" | "BOOLEAN" | "REAL");
+    match column.conversion {
+        Some(Conversion::Affinity(affinity)) if is_number => match affinity {
+            // SQLite stores a float without a fraction as an integer.
+            Affinity::Number => <i64 as Type<Sqlite>>::type_info(),
+            Affinity::Real => <f64 as Type<Sqlite>>::type_info(),
+            Affinity::Text => <String as Type<Sqlite>>::type_info(),
+        },
+        _ => written,
     }
 }
 

@@ -16,8 +16,10 @@ use sqlx::{
 };
 use sqlx_core::transaction::TransactionManager;
 
+use super::conversion::Erased;
 use crate::store::driver::backend::split_query;
 use crate::store::error::TRANSACTION_OVER;
+use crate::store::mapping::conversion::{Conversion, WouldChange};
 use crate::store::{
     Backend, ColumnType, Names, PooledSession, ServerState, SqlResult, TransactionStore, Values,
 };
@@ -157,7 +159,6 @@ impl Values for Sqlite {
     const NOW: &'static str = "strftime('%Y-%m-%dT%H:%M:%fZ')";
     const WITH_OWN_ID: &'static str = "";
     const HAS_LATERAL: bool = false;
-    const DECODES_NULL: bool = true;
 
     fn add_null(arguments: &mut SqliteArguments, _: &SqliteTypeInfo) -> Result<(), BoxDynError> {
         arguments.add(None::<i64>)
@@ -174,6 +175,28 @@ impl Values for Sqlite {
             write!(bytes, "{buffer:?}")?;
         }
         Ok(is_null)
+    }
+
+    fn add_converted<'a>(
+        arguments: &mut SqliteArguments,
+        value: &'a dyn Encode<'a, Self>,
+        ty: ColumnType<Self>,
+        conversion: &'a Conversion,
+    ) -> Result<(), BoxDynError> {
+        match conversion {
+            Conversion::Affinity(affinity) if Erased(value).is_changed_by(*affinity, &ty) => {
+                Err(WouldChange.into())
+            }
+            _ => arguments.add(Erased(value)),
+        }
+    }
+
+    fn is_zero_for_null<'a>(
+        row: &SqliteRow,
+        index: usize,
+        value: &'a dyn Encode<'a, Self>,
+    ) -> bool {
+        row.try_get_raw(index).is_ok_and(|raw| raw.is_null()) && Erased(value).is_zero()
     }
 
     fn add_bytes(arguments: &mut SqliteArguments, value: Option<&[u8]>) -> Result<(), BoxDynError> {

@@ -2,6 +2,7 @@
 
 mod admin;
 mod backend;
+mod conversion;
 mod dead_letters;
 mod dialect;
 mod inbox;

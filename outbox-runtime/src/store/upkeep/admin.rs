@@ -3,6 +3,7 @@ use std::future::Future;
 use sqlx::{Database, Pool};
 
 use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::mapping::conversion::Conversion;
 use crate::store::{
     Cause, ChildTable, ColumnMismatch, ColumnType, Error, Session, SqlResult, Store, Table,
     classify,
@@ -127,8 +128,8 @@ pub(crate) struct StoredColumn {
     pub(crate) has_foreign_key: bool,
     /// Whether it can store the database's current time.
     pub(crate) takes_time: bool,
-    /// The decimal places to which it rounds.
-    pub(crate) scale: Option<i64>,
+    /// `None` if it keeps each value that it accepts.
+    pub(crate) conversion: Option<Conversion>,
     /// Empty unless its type is an enum.
     pub(crate) labels: Vec<String>,
     /// Whether an insert of 0 stores a generated number.
@@ -150,7 +151,7 @@ impl FromRow for StoredColumn {
             is_identity: row.read()?,
             has_foreign_key: row.read()?,
             takes_time: row.read()?,
-            scale: row.read()?,
+            conversion: Conversion::read(row)?,
             labels: read_list(row)?,
             replaces_zero: false,
             has_collation: false,

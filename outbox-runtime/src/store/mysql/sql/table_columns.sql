@@ -11,7 +11,13 @@ SELECT column_name,
             AND used.referenced_table_name IS NOT NULL
     ) IS TRUE AS has_foreign_key,
     data_type IN ('datetime', 'timestamp', 'date') AS takes_time,
-    CASE WHEN data_type = 'decimal' THEN numeric_scale END AS scale,
+    CASE
+        WHEN data_type IN ('decimal', 'float', 'double') THEN CAST(data_type AS CHAR)
+        WHEN data_type IN ('tinyint', 'smallint', 'mediumint', 'int', 'bigint') THEN 'integer'
+        WHEN data_type IN ('datetime', 'timestamp', 'time') THEN 'time'
+    END AS conversion,
+    CAST(coalesce(numeric_scale, datetime_precision) AS SIGNED) AS digits,
+    0 AS arrays,
     NULL AS labels,
     extra LIKE '%auto_increment%' AS replaces_zero,
     collation_name IS NOT NULL AS has_collation,

@@ -76,6 +76,7 @@ async fn null_loads_only_into_a_type_that_accepts_it<DB: TestDatabase + Stores<F
         fixture.run_sql(&set(zero)).await;
     }
     let ferry = get::<Ferry, DB>(&fixture, &1).await.unwrap();
+    assert!(ferry.speed.abs() < f64::EPSILON);
     assert_eq!(
         (ferry.captain, ferry.remark.0, ferry.delay.0),
         (None, None, 0)

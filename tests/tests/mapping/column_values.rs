@@ -199,7 +199,7 @@ async fn a_time_is_cut_to_the_digits_of_its_column<DB: TestDatabase + Stores<Per
         tables("datetime", "datetime"),
     );
     run_one_of(&fixture, &postgres, "", &mysql).await;
-    for year in [1969, 1999, 2030] {
+    for year in [1969, 1999, 2050] {
         let last = end_of(year, 999_999_999);
         let mut permit = Permit {
             id: last,

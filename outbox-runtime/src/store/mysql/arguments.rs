@@ -17,7 +17,7 @@ pub(super) fn type_of<T: Type<MySql> + ?Sized>() -> MySqlTypeInfo {
 }
 
 /// All other types are encoded as the first one: decimals, JSON and enums.
-const TYPES: [fn() -> MySqlTypeInfo; 16] = [
+const TYPES: [fn() -> MySqlTypeInfo; 15] = [
     type_of::<str>,
     type_of::<[u8]>,
     type_of::<i64>,
@@ -30,7 +30,6 @@ const TYPES: [fn() -> MySqlTypeInfo; 16] = [
     type_of::<u8>,
     type_of::<f64>,
     type_of::<f32>,
-    type_of::<OffsetDateTime>,
     type_of::<PrimitiveDateTime>,
     type_of::<Date>,
     type_of::<Time>,
@@ -44,6 +43,11 @@ pub(super) fn add_record(
     ty: &MySqlTypeInfo,
     encoded: &[u8],
 ) -> Result<(), BoxDynError> {
+    // MariaDB turns a `TIMESTAMP` argument before 1970 or after 2038 into `NULL`. A `DATETIME` has the same bytes.
+    let ty = match *ty == type_of::<OffsetDateTime>() {
+        true => &type_of::<PrimitiveDateTime>(),
+        false => ty,
+    };
     let index = u8::try_from(TYPES.iter().position(|known| known() == *ty).unwrap_or(0))?;
     let length = (encoded.len() as u64).to_le_bytes();
     arguments.add(Encoded {

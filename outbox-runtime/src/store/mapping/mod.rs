@@ -88,9 +88,9 @@ pub use problem::MappingProblem;
 pub use registration::AggregateRegistration;
 pub(crate) use save::Save;
 pub(crate) use scan::Scan;
-pub(super) use sql::Syntax;
 #[cfg(feature = "testing")]
 pub(crate) use sql::dump::{DumpedTable, TableDump, dump_mapped, dump_plain};
+pub(super) use sql::{Syntax, select_content};
 pub(crate) use sql::{add_column, create_statements};
 pub(crate) use stored_json::JsonType;
 pub use table::Table;

@@ -2,6 +2,7 @@
 
 use crate::domain::InvalidValue;
 use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::mapping::select_content;
 use crate::store::{AggregateRegistration, Backend, Session, Shape, SqlResult, Store};
 
 /// Maximum number of rows of a table among which events are searched.
@@ -56,13 +57,12 @@ pub(in crate::store) fn named_columns<DB: Backend>() -> Vec<NamedColumn> {
                 Some((None, labels @ [_, ..])) => Shape::of_labels(labels),
                 _ => return,
             };
-            let (column, quoted) = (DB::quote_name(name), table.quoted::<DB>());
             all.push(NamedColumn {
                 name: format!("{table}.{name}"),
                 rust_type: aggregate.rust_type,
                 shape,
                 decode: found.and_then(|one| Some(one.json?.1)),
-                select: format!("SELECT own.{column} AS content FROM {quoted} AS own"),
+                select: select_content::<DB>(table, name),
             });
         });
     }

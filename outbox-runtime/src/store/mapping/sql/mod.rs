@@ -18,8 +18,14 @@ pub(super) use select::{Layout, Selection, lock, select};
 pub(crate) use syntax::Syntax;
 pub(super) use write::version_statements;
 
-use super::{ChildTable, Collection, Discriminator};
+use super::{ChildTable, Collection, Discriminator, Table};
 use crate::store::Dialect;
+
+/// The query for all values of a column, under the name `content`.
+pub(in crate::store) fn select_content<DB: Dialect>(table: &Table, column: &str) -> String {
+    let (column, table) = (DB::quote_name(column), table.quoted::<DB>());
+    format!("SELECT r.{column} AS content FROM {table} AS r")
+}
 
 /// The quoted names, each after `prefix`.
 fn quoted<DB: Dialect>(

@@ -262,7 +262,7 @@ async fn domains_and_arrays_have_the_digits_of_their_elements() {
 }
 
 #[aggregate]
-pub struct Depot {
+pub struct Silo {
     id: String,
     code: String,
     size: i64,
@@ -272,8 +272,8 @@ pub struct Depot {
     root: AggregateRoot,
 }
 
-fn depot(id: &str, code: &str) -> Depot {
-    Depot {
+fn silo(id: &str, code: &str) -> Silo {
+    Silo {
         id: id.to_owned(),
         code: code.to_owned(),
         size: 7,
@@ -284,10 +284,10 @@ fn depot(id: &str, code: &str) -> Depot {
 }
 
 /// A database whose table has these types for `code`, `size`, `load` and `extra`.
-async fn depots([code, size, load, extra]: [&str; 4], option: &str) -> Fixture<sqlx::Sqlite> {
+async fn silos([code, size, load, extra]: [&str; 4], option: &str) -> Fixture<sqlx::Sqlite> {
     let (fixture, id) = (outbox_tests::sqlite().await, code);
     let table = format!(
-        "CREATE TABLE depot (id {id} UNIQUE, code {code}, size {size}, load {load}, extra {extra}, version INT) {option}"
+        "CREATE TABLE silo (id {id} UNIQUE, code {code}, size {size}, load {load}, extra {extra}, version INT) {option}"
     );
     fixture.run_sql(&table).await;
     fixture
@@ -319,15 +319,15 @@ async fn sqlite_saves_a_text_only_if_its_column_keeps_it() {
         ("VARCHAR(9)", "", false),
         ("", "", false),
     ] {
-        let fixture = depots([column, "INT", "REAL", "TEXT"], option).await;
+        let fixture = silos([column, "INT", "REAL", "TEXT"], option).await;
         for text in numbers.into_iter().chain(others) {
-            let added = add(&fixture, &mut depot(text, text)).await;
+            let added = add(&fixture, &mut silo(text, text)).await;
             if converts && numbers.contains(&text) {
                 assert_refused(added, "id", "id");
-                assert_refused(add(&fixture, &mut depot("a", text)).await, "code", "code");
+                assert_refused(add(&fixture, &mut silo("a", text)).await, "code", "code");
             } else {
                 added.unwrap();
-                let loaded: Depot = get(&fixture, &text.to_owned()).await.unwrap();
+                let loaded: Silo = get(&fixture, &text.to_owned()).await.unwrap();
                 assert_eq!(loaded.code, text);
             }
         }
@@ -342,12 +342,12 @@ async fn sqlite_refuses_a_number_that_would_get_another_type() {
         (["TEXT", "INT", "TEXT", "TEXT"], "load"),
         (["TEXT", "INT", "DECIMAL(9, 2)", "TEXT"], "load"),
     ] {
-        let fixture = depots(types, "").await;
-        assert_refused(add(&fixture, &mut depot("a", "a")).await, field, field);
+        let fixture = silos(types, "").await;
+        assert_refused(add(&fixture, &mut silo("a", "a")).await, field, field);
     }
-    let fixture = depots(["TEXT", "NUMERIC", "FLOAT", "JSON"], "").await;
-    let mut depot = depot("a", "a");
-    add(&fixture, &mut depot).await.unwrap();
-    depot.extra = (-5).into();
-    assert_refused(save(&fixture, &mut depot).await, "extra", "extra");
+    let fixture = silos(["TEXT", "NUMERIC", "FLOAT", "JSON"], "").await;
+    let mut silo = silo("a", "a");
+    add(&fixture, &mut silo).await.unwrap();
+    silo.extra = (-5).into();
+    assert_refused(save(&fixture, &mut silo).await, "extra", "extra");
 }

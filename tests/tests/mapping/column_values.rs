@@ -45,7 +45,7 @@ pub struct Tier {
 }
 
 #[aggregate]
-pub struct Quote {
+pub struct Tender {
     id: i64,
     net: Decimal,
     #[aggregate(embed)]
@@ -57,15 +57,15 @@ pub struct Quote {
     root: AggregateRoot,
 }
 
-async fn a_decimal_that_its_column_would_round_is_refused<DB: TestDatabase + Stores<Quote>>(
+async fn a_decimal_that_its_column_would_round_is_refused<DB: TestDatabase + Stores<Tender>>(
     fixture: Fixture<DB>,
 ) {
-    let tables = "CREATE TABLE quote (id bigint PRIMARY KEY, net numeric(10, 2), fee_amount numeric(10, 2), version bigint);
-        CREATE TABLE tier (quote_id bigint, id numeric(10, 2), rate numeric(10, 2), PRIMARY KEY (quote_id, id));
-        CREATE TABLE rebate (quote_id bigint, share numeric(10, 2), place int)";
+    let tables = "CREATE TABLE tender (id bigint PRIMARY KEY, net numeric(10, 2), fee_amount numeric(10, 2), version bigint);
+        CREATE TABLE tier (tender_id bigint, id numeric(10, 2), rate numeric(10, 2), PRIMARY KEY (tender_id, id));
+        CREATE TABLE rebate (tender_id bigint, share numeric(10, 2), place int)";
     fixture.run_sql(tables).await;
     let (fitting, longer) = (decimal("19.900"), decimal("-0.125"));
-    let quote = |id, net| Quote {
+    let tender = |id, net| Tender {
         id,
         net,
         fee: None,
@@ -76,43 +76,47 @@ async fn a_decimal_that_its_column_would_round_is_refused<DB: TestDatabase + Sto
         rebates: vec![Decimal::ZERO, decimal("100")],
         root: AggregateRoot::new(),
     };
-    add(&fixture, &mut quote(1, fitting)).await.unwrap();
-    assert_refused(add(&fixture, &mut quote(2, longer)).await, "net", "net");
-    type Edit = fn(&mut Quote, Decimal);
+    add(&fixture, &mut tender(1, fitting)).await.unwrap();
+    assert_refused(add(&fixture, &mut tender(2, longer)).await, "net", "net");
+    type Edit = fn(&mut Tender, Decimal);
     let edits: [(Edit, _, _); 5] = [
-        (|quote, net| quote.net = net, "net", "net"),
+        (|tender, net| tender.net = net, "net", "net"),
         (
-            |quote, amount| quote.fee = Some(Fee { amount }),
+            |tender, amount| tender.fee = Some(Fee { amount }),
             "amount",
             "fee_amount",
         ),
         (
-            |quote, rate| quote.tiers[0].rate = Some(rate),
+            |tender, rate| tender.tiers[0].rate = Some(rate),
             "tiers.rate",
             "rate",
         ),
-        (|quote, id| quote.tiers[0].id = id, "tiers.id", "id"),
-        (|quote, share| quote.rebates.push(share), "rebates", "share"),
+        (|tender, id| tender.tiers[0].id = id, "tiers.id", "id"),
+        (
+            |tender, share| tender.rebates.push(share),
+            "rebates",
+            "share",
+        ),
     ];
     let edit = async |edit: Edit, value| {
-        let mut quote = get::<Quote, DB>(&fixture, &1).await?;
-        edit(&mut quote, value);
-        save(&fixture, &mut quote).await
+        let mut tender = get::<Tender, DB>(&fixture, &1).await?;
+        edit(&mut tender, value);
+        save(&fixture, &mut tender).await
     };
     for (change, field, column) in edits {
         edit(change, decimal("0.120")).await.unwrap();
         assert_refused(edit(change, longer).await, field, column);
     }
-    assert_eq!(count(&fixture, "quote WHERE version = 6").await, 1);
+    assert_eq!(count(&fixture, "tender WHERE version = 6").await, 1);
 
     // The next save after a refusal sees a migration.
     let widen = match is_mysql::<DB>() {
-        true => "ALTER TABLE quote MODIFY net numeric(10, 3)",
-        false => "ALTER TABLE quote ALTER net TYPE numeric(10, 3)",
+        true => "ALTER TABLE tender MODIFY net numeric(10, 3)",
+        false => "ALTER TABLE tender ALTER net TYPE numeric(10, 3)",
     };
     fixture.run_sql(widen).await;
-    add(&fixture, &mut quote(2, longer)).await.unwrap();
-    assert_eq!(count(&fixture, "quote WHERE net = -0.125").await, 1);
+    add(&fixture, &mut tender(2, longer)).await.unwrap();
+    assert_eq!(count(&fixture, "tender WHERE net = -0.125").await, 1);
 }
 
 #[aggregate]

@@ -76,44 +76,36 @@ impl<'a> KeyPass<'a> {
     pub(super) async fn step(&mut self, request: &RemovalRequest) -> Result<RemovalResult, Error> {
         let (service, chunk) = (self.service, request.chunk);
         let visit = self.visits.first().copied();
-        let (last, keys) = match visit {
-            Some(time) => (Some(time), 0),
-            None => store_read!(service, READING, key_page(self.next, self.bound, chunk))?,
-        };
-        let Some(last) = last else {
-            return Ok(RemovalResult::default());
-        };
         let range = KeyRange {
             rule: &self.rule,
             first: visit.unwrap_or(self.next),
-            last,
+            last: visit.unwrap_or(self.bound - 1),
             chunk,
+            archive: request.archive,
         };
-        let removed = store_write!(
-            service,
-            "deleting old inbox keys",
-            remove_keys(range, request.archive)
-        )?;
-        let left = store_read!(service, READING, left_keys(range))?;
+        let page = store_write!(service, "deleting old inbox keys", remove_keys(range))?;
+        let Some(last) = visit.or(page.last) else {
+            return Ok(RemovalResult::default());
+        };
         let mut result = RemovalResult {
             up_to: last,
-            removed,
+            removed: page.removed,
             more: true,
         };
         // More keys than a chunk can have the same time.
-        if removed.cast_signed() >= chunk && !left.is_empty() {
+        if page.removed.cast_signed() >= chunk && !page.left.is_empty() {
             return Ok(result);
         }
         if let Some(time) = visit {
             self.visits.remove(&time);
-            if left.is_empty() {
+            if page.left.is_empty() {
                 store_write!(service, STORING, remove_key_mark(&self.name, time))?;
             }
         } else {
-            (self.next, self.passed) = (last + 1, self.passed + keys);
-            self.waiting.extend(left);
+            (self.next, self.passed) = (last + 1, self.passed + page.keys);
+            self.waiting.extend(page.left);
             self.store_position().await?;
-            result.more = keys >= chunk;
+            result.more = page.keys >= chunk;
         }
         Ok(result)
     }

@@ -60,8 +60,7 @@ async fn a_step_of_retention_does_not_pass_the_keys_that_earlier_steps_deleted()
     );
     old.rollback().await.unwrap();
     let reads = reads(&fixture, "inbox_message").await;
-    // A step reads the index entries of its keys three times, and their rows twice.
-    assert!((KEYS..6 * KEYS).contains(&reads), "{reads}");
+    assert!((KEYS..4 * KEYS).contains(&reads), "{reads}");
 }
 
 #[tokio::test]

@@ -39,10 +39,6 @@ const MAX_COST: f64 = 100_000.0;
 fn statements() -> Vec<(String, String)> {
     let (mut all, files) = (Vec::new(), BTreeMap::from_iter(postgres_statements()));
     for (name, text) in postgres_statements() {
-        let text = match name.as_str() {
-            "retention_inbox" => text.replace("{rows}", &files["keys_due"]),
-            _ => text,
-        };
         let text = text.replace("{rows}", &files["keys_rule"]);
         // A new database lacks the tables of format 1.
         if !INCOMPLETE.contains(&name.as_str()) && name != "format_1_leases" {

@@ -15,11 +15,12 @@ use crate::domain::Shard;
 use crate::store::upkeep::releases::{NamedColumn, named_columns};
 use crate::store::{
     Anchor, Applied, Backend, Begin, Capabilities, Dialect, DueEvent, DueLane, DueRequest, Error,
-    FailedRetry, FindingRow, HealthReport, JournalEntry, LaneRequest, LogRead, LogRequest,
-    MessageToPark, Migration, MovedEvents, Names, NewStep, NoteRow, OperatorAction, ParkResult,
-    PooledSession, RelayReport, RemovalRequest, RemovalResult, Renewal, Replication, Reservation,
-    ReserveResult, ServerState, Session, ShardLease, ShardSet, Signals, SqlResult, Store,
-    TakeResult, TakenMessage, TypedStore, UsedList, Writers, created_objects, missing_migrations,
+    FailedRetry, FindingRow, HealthReport, JournalEntry, KeyPage, KeyRange, LaneRequest, LogRead,
+    LogRequest, MessageToPark, Migration, MovedEvents, Names, NewStep, NoteRow, OperatorAction,
+    ParkResult, PooledSession, RelayReport, RemovalRequest, RemovalResult, Renewal, Replication,
+    Reservation, ReserveResult, ServerState, Session, ShardLease, ShardSet, Signals, SqlResult,
+    Store, TakeResult, TakenMessage, TypedStore, UsedList, Writers, created_objects,
+    missing_migrations,
 };
 
 /// The pool and the store of an outbox. It is the only [`Driver`].
@@ -254,6 +255,7 @@ steps! { |connection, store|
     fn cancel_scheduled(event_type: &'a str, keys: &'a [String]) -> SqlResult<bool>;
     fn move_due(most: i64) -> SqlResult<MovedEvents>;
     fn remove_finished(request: &'a RemovalRequest) -> SqlResult<RemovalResult>;
+    fn remove_keys(range: KeyRange<'a>) -> SqlResult<KeyPage>;
 
     fn reserve_key(reservation: Reservation<'a>) -> Result<ReserveResult, Error>;
     fn reserve_keys(reservations: &'a [Reservation<'a>]) -> Result<Vec<ReserveResult>, Error>;

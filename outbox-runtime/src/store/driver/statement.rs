@@ -75,7 +75,7 @@ statements! {
     partition_acquire partition_release partition_vacant relay_acquire relay_release relay_vacant request_count
     retention_calls retention_count retention_declare retention_declared retention_discarded retention_expire
     retention_inbox retention_journal retention_notes retention_outbox retention_requests retention_sagas
-    keys_bound keys_cancelled keys_due keys_left keys_marks_add keys_marks_read keys_marks_remove keys_page keys_rule
+    keys_bound keys_cancelled keys_marks_add keys_marks_read keys_marks_remove keys_rule
     release_add release_events release_has_event release_read release_values
     routing_forget routing_read routing_store source_add source_read subscription_resume
     testing_advance_calls testing_advance_parked testing_advance_retries testing_advance_sagas

@@ -23,7 +23,7 @@ statements! {
     /// The statements that the code in this folder runs, from its own `sql/` or that of a subject.
     pub struct OwnStatements, include_own;
     inbox_reserve inbox_reserve_all insert_events insert_json_events insert_json_scheduled
-    insert_scheduled keys_scheduled keys_stored
+    insert_scheduled keys_due keys_left keys_page keys_scheduled keys_stored
     lease_expired lease_others lease_renew log_engines log_lock log_require park_check park_hold park_lane park_message
     parked_attempt parked_behind parked_change parked_due_events parked_due_lanes parked_events parked_failed
     parked_lock parked_lock_lanes parked_own_lane parked_take partition_owned relay_advance relay_events relay_journal

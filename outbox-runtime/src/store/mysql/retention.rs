@@ -1,7 +1,9 @@
 use sqlx::mysql::{MySql, MySqlConnection};
 
 use crate::store::driver::row::decode;
-use crate::store::{RemovalRequest, RemovalResult, RetentionStore, SqlResult, TypedStore};
+use crate::store::{
+    KeyPage, KeyRange, RemovalRequest, RemovalResult, RetentionStore, SqlResult, TypedStore,
+};
 
 impl RetentionStore for MySql {
     async fn remove_finished(
@@ -32,5 +34,15 @@ impl RetentionStore for MySql {
             removed,
             more: seen >= request.chunk && removed > 0,
         })
+    }
+
+    async fn remove_keys(
+        connection: &mut MySqlConnection,
+        store: &TypedStore<Self>,
+        range: KeyRange<'_>,
+    ) -> SqlResult<KeyPage> {
+        let own = &store.own;
+        let statements = [&own.keys_page, &own.keys_due, &own.keys_left];
+        store.remove_keys_with(connection, statements, range).await
     }
 }

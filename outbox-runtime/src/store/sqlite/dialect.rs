@@ -23,7 +23,7 @@ statements! {
     /// The statements that the code in this folder runs, from its own `sql/` or that of a subject.
     pub struct OwnStatements, include_own;
     inbox_lane inbox_reserve insert_events insert_json_events insert_json_scheduled
-    insert_scheduled keys_scheduled keys_stored lease_others
+    insert_scheduled keys_due keys_left keys_page keys_scheduled keys_stored lease_others
     lease_remove_ended lease_renew log_require park_check park_lane park_message parked_attempt parked_behind
     parked_behind_event parked_cause parked_delete parked_discard parked_due_events parked_due_lanes
     parked_failed parked_forget parked_lock parked_note parked_own_lane parked_requeue parked_take

@@ -2,7 +2,8 @@ use sqlx::sqlite::{Sqlite, SqliteConnection};
 
 use super::dialect::as_millis;
 use crate::store::{
-    RemovalRequest, RemovalResult, RetentionStore, RetentionTable, SqlResult, TypedStore,
+    KeyPage, KeyRange, RemovalRequest, RemovalResult, RetentionStore, RetentionTable, SqlResult,
+    TypedStore,
 };
 
 impl RetentionStore for Sqlite {
@@ -47,5 +48,15 @@ impl RetentionStore for Sqlite {
             removed: removed.unsigned_abs(),
             more: seen.unwrap_or(removed) >= request.chunk && removed > 0,
         })
+    }
+
+    async fn remove_keys(
+        connection: &mut SqliteConnection,
+        store: &TypedStore<Self>,
+        range: KeyRange<'_>,
+    ) -> SqlResult<KeyPage> {
+        let own = &store.own;
+        let statements = [&own.keys_page, &own.keys_due, &own.keys_left];
+        store.remove_keys_with(connection, statements, range).await
     }
 }

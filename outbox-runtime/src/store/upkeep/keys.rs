@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use crate::store::driver::query::{Query, Statement};
-use crate::store::driver::row::decode;
-use crate::store::{RetentionTable, Session, SqlResult, Store, Value, unless_denied};
+use crate::store::{Session, SqlResult, Store, Value, unless_denied};
 
 /// Which keys stay, regardless of their age.
 #[derive(Debug)]
@@ -17,15 +16,28 @@ pub(crate) struct KeyRule {
 
 /// The keys of one step of retention: at most `chunk` with a time from `first` to `last`.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct KeyRange<'a> {
+pub struct KeyRange<'a> {
     pub(crate) rule: &'a KeyRule,
     pub(crate) first: i64,
     pub(crate) last: i64,
     pub(crate) chunk: i64,
+    pub(crate) archive: bool,
+}
+
+/// What a step of retention has found in the first `chunk` keys of its range, and in all others with the last of their times.
+#[derive(Debug, Default)]
+pub struct KeyPage {
+    /// The time of the last key. `None` if the range is empty.
+    pub(crate) last: Option<i64>,
+    /// The number of keys, up to `chunk`.
+    pub(crate) keys: i64,
+    pub(crate) removed: u64,
+    /// The times of the keys that still exist although the rule does not keep them, such as those of parked messages.
+    pub(crate) left: Vec<i64>,
 }
 
 impl<'a> KeyRange<'a> {
-    fn query(self, statement: &'a Statement) -> Query<'a> {
+    pub(in crate::store) fn query(self, statement: &'a Statement) -> Query<'a> {
         statement
             .bind(self.first)
             .bind(self.last)
@@ -48,43 +60,34 @@ impl Store {
         Ok(bound.flatten().unwrap_or_default())
     }
 
-    /// Finds up to `chunk` keys from `first` on, and before `bound`. Returns the time of the last one, and their number.
-    pub(crate) async fn key_page(
+    /// [`RetentionStore::remove_keys`](super::retention::RetentionStore::remove_keys) with `keys_page.sql`, `keys_due.sql`
+    /// and `keys_left.sql`.
+    #[cfg(any(feature = "sqlx-sqlite", feature = "sqlx-mysql"))]
+    pub(in crate::store) async fn remove_keys_with(
         &self,
         connection: &mut dyn Session,
-        first: i64,
-        bound: i64,
-        chunk: i64,
-    ) -> SqlResult<(Option<i64>, i64)> {
-        let query = self.sql.keys_page.bind(first).bind(bound);
-        query.bind(chunk).one(connection).await
-    }
-
-    /// Deletes or archives keys, and returns their number.
-    pub(crate) async fn remove_keys(
-        &self,
-        connection: &mut dyn Session,
+        [page, due, left]: [&Statement; 3],
         range: KeyRange<'_>,
-        archive: bool,
-    ) -> SqlResult<u64> {
-        let due = self.sql.keys_due.around(&self.sql.keys_rule);
-        let removal = self.removal(RetentionTable::Inbox).around(&due);
-        let response = range.query(&removal).bind(archive).send(connection).await?;
+    ) -> SqlResult<KeyPage> {
+        let page = page.bind(range.first).bind(range.last).bind(range.chunk);
+        let (Some(last), keys) = page.one(connection).await? else {
+            return Ok(KeyPage::default());
+        };
+        let (range, rule) = (KeyRange { last, ..range }, &self.sql.keys_rule);
+        let removal = self.sql.retention_inbox.around(&due.around(rule));
+        let query = range.query(&removal).bind(range.archive);
+        let response = query.send(connection).await?;
         // MySQL returns no row.
-        match response.rows.first() {
-            Some(row) => decode(&**row).map(i64::unsigned_abs),
-            None => Ok(response.rows_affected),
-        }
-    }
-
-    /// The times of the keys that still exist although the rule does not keep them, such as those of parked messages.
-    pub(crate) async fn left_keys(
-        &self,
-        connection: &mut dyn Session,
-        range: KeyRange<'_>,
-    ) -> SqlResult<Vec<i64>> {
-        let left = self.sql.keys_left.around(&self.sql.keys_rule);
-        range.query(&left).all(connection).await
+        let removed = match response.rows.first() {
+            Some(row) => crate::store::driver::row::decode(&**row).map(i64::unsigned_abs)?,
+            None => response.rows_affected,
+        };
+        Ok(KeyPage {
+            last: Some(last),
+            keys,
+            removed,
+            left: range.query(&left.around(rule)).all(connection).await?,
+        })
     }
 
     /// The times of the keys whose cancellations have ended at least `age` ago.

@@ -2,7 +2,7 @@ use std::future::Future;
 use std::time::Duration;
 
 use crate::store::driver::query::Statement;
-use crate::store::{Dialect, Session, SqlResult, Store, TypedStore};
+use crate::store::{Dialect, KeyPage, KeyRange, Session, SqlResult, Store, TypedStore};
 
 /// A table, or a part of one, from which retention deletes finished rows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -72,12 +72,19 @@ pub struct RemovalResult {
 /// Deletes or archives finished rows.
 pub trait RetentionStore: Dialect {
     /// Deletes some rows, the oldest first. It is one statement, or part of a transaction of the caller. Several
-    /// instances can do it at the same time. The inbox has `Store::remove_keys` instead.
+    /// instances can do it at the same time. The inbox has `remove_keys` instead.
     fn remove_finished(
         connection: &mut Self::Connection,
         store: &TypedStore<Self>,
         request: &RemovalRequest,
     ) -> impl Future<Output = SqlResult<RemovalResult>> + Send;
+
+    /// Like `remove_finished`, for the first page of a range of inbox keys.
+    fn remove_keys(
+        connection: &mut Self::Connection,
+        store: &TypedStore<Self>,
+        range: KeyRange<'_>,
+    ) -> impl Future<Output = SqlResult<KeyPage>> + Send;
 }
 
 /// Finished rows.

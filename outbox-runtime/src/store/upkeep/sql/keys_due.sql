@@ -1,8 +1,9 @@
 -- The keys that retention_inbox.sql removes, with its arguments. It contains keys_rule.sql.
 
--- on postgres, sqlite, mysql
-SELECT own.ctid AS place, own.tableoid AS source -- only postgres
-SELECT own.consumer, own.idempotency_key -- only sqlite, mysql
+-- not on postgres
+
+-- on sqlite, mysql
+SELECT own.consumer, own.idempotency_key
 FROM inbox_message AS own
 WHERE
 {rows}
@@ -16,6 +17,6 @@ WHERE
         WHERE parked.message_id = own.message_id AND parked.consumer IN (own.consumer, '', '@relay')
             AND parked.lane IS NOT NULL
     )
-ORDER BY own.processed_at -- only postgres, mysql
+ORDER BY own.processed_at -- only mysql
 ORDER BY own.processed_at, own.consumer, own.idempotency_key -- only sqlite
-LIMIT $5
+LIMIT ?5

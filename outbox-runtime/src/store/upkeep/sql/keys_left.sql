@@ -1,12 +1,13 @@
 -- Returns the times of the keys that retention_inbox.sql has left for a later pass, with its arguments. It contains
 -- keys_rule.sql.
 
--- on postgres, sqlite, mysql
-SELECT (extract(epoch FROM own.processed_at) * 1000000)::bigint -- only postgres
+-- not on postgres
+
+-- on sqlite, mysql
 SELECT own.processed_at -- only sqlite
 SELECT timestampdiff(MICROSECOND, '1970-01-01', own.processed_at) -- only mysql
 FROM inbox_message AS own
 WHERE
 {rows}
 ORDER BY own.processed_at
-LIMIT $5
+LIMIT ?5

@@ -1,17 +1,14 @@
 -- The condition that the key `own` has no reason to stay, except for a parked message. The times in all files `keys_*.sql`
--- are Unix microseconds, or milliseconds on SQLite. The arguments are those of retention_inbox.sql.
+-- are Unix microseconds, or milliseconds on SQLite. The arguments are those of retention_inbox.sql, which selects the
+-- times itself on PostgreSQL.
 
 -- on postgres, sqlite, mysql
-    -- On PostgreSQL, the bounds are subqueries, because the planner would pass deleted index entries to estimate them.
-    own.processed_at >= (SELECT timestamptz 'epoch' + $1::bigint * interval '1 microsecond') -- only postgres
-    AND own.processed_at <= (SELECT timestamptz 'epoch' + $2::bigint * interval '1 microsecond') -- only postgres
     own.processed_at BETWEEN ?1 AND ?2 -- only sqlite
     own.processed_at >= TIMESTAMP '1970-01-01 00:00:00' + INTERVAL ?1 MICROSECOND -- only mysql
     AND own.processed_at <= TIMESTAMP '1970-01-01 00:00:00' + INTERVAL ?2 MICROSECOND -- only mysql
-    AND own.consumer <> ALL ($3::text[]) -- only postgres
+    own.consumer <> ALL ($3::text[]) -- only postgres
     AND own.consumer NOT IN (SELECT value FROM json_each(?3)) -- only sqlite
     AND NOT json_contains(?3, json_quote(own.consumer)) -- only mysql
-    -- Without `CASE`, PostgreSQL expects few matches and a long scan, and compiles the statement.
     AND CASE
         -- A key with a content only seems to be built from the message id, such as the correlation id of a first event.
         WHEN $4 AND own.content IS NOT NULL THEN false

@@ -1,15 +1,58 @@
 -- $1 first time, $2 last time, $3 the consumers whose keys stay, $4 whether keys without the message id stay, $5 maximum
--- number of keys, $6 whether to archive them. It contains keys_due.sql, and counts the deleted rows.
+-- number of keys, $6 whether to archive them. On SQLite and MySQL, it contains keys_due.sql, and counts the deleted rows.
 
 -- on postgres
-WITH old AS MATERIALIZED (
+-- It contains keys_rule.sql, and also does the work of keys_page.sql, keys_due.sql and keys_left.sql, so that it reads each
+-- key once. Each row has the result of keys_page.sql, the number of deleted rows, and a time of keys_left.sql or NULL.
+WITH page AS MATERIALIZED (
+    SELECT own.*, (
 {rows}
-    FOR UPDATE OF own SKIP LOCKED
+    ) AS has_expired
+    FROM (
+        SELECT ctid AS place, tableoid AS source, consumer, idempotency_key, message_id, content, processed_at
+        FROM inbox_message
+        -- The bounds are subqueries, because the planner would pass deleted index entries to estimate them. With a known
+        -- limit, it could read and sort the whole range.
+        WHERE processed_at >= (SELECT timestamptz 'epoch' + $1::bigint * interval '1 microsecond')
+            AND processed_at <= (SELECT timestamptz 'epoch' + $2::bigint * interval '1 microsecond')
+        ORDER BY processed_at
+        -- Any number of keys can have the last time. The limits below end the scan.
+        FETCH FIRST (SELECT $5::bigint) ROWS WITH TIES
+    ) AS own
+    -- Always true. The planner then expects few rows, and does not compile the statement for a large inbox.
+    WHERE own.consumer || '' = own.consumer
+),
+due AS MATERIALIZED (
+    SELECT own.place, own.source
+    FROM page AS own
+    -- Unlike EXISTS, these subqueries can't become a scan of the whole table.
+    WHERE own.has_expired AND coalesce(
+        (
+            SELECT true FROM outbox_parked_message AS parked
+            WHERE parked.consumer = own.consumer AND parked.idempotency_key = own.idempotency_key
+                AND parked.lane || '' IS NOT NULL
+            LIMIT 1
+        ),
+        (
+            SELECT true FROM outbox_parked_message AS parked
+            WHERE parked.message_id = own.message_id AND parked.consumer || '' IN (own.consumer, '', '@relay')
+                AND parked.lane || '' IS NOT NULL
+            LIMIT 1
+        )
+    ) IS NULL
+    LIMIT $5
+),
+old AS MATERIALIZED (
+    SELECT own.ctid AS place, own.tableoid AS source
+    FROM inbox_message AS own
+    WHERE own.ctid = ANY (ARRAY(SELECT place FROM due))
+        -- In a partitioned table, a place is not unique. `IS TRUE` makes it a lookup in a hash table.
+        AND ((own.ctid, own.tableoid) IN (SELECT place, source FROM due)) IS TRUE
+    FOR UPDATE SKIP LOCKED
 ),
 removed AS (
     DELETE FROM inbox_message AS message
     WHERE message.ctid = ANY (ARRAY(SELECT place FROM old))
-        -- In a partitioned table, a place is not unique. `IS TRUE` makes it a lookup in a hash table.
         AND ((message.ctid, message.tableoid) IN (SELECT place, source FROM old)) IS TRUE
     RETURNING message.*
 ),
@@ -22,7 +65,13 @@ archived AS (
     INSERT INTO inbox_message_archive (consumer, idempotency_key, message_id, event_type, processed_at)
     SELECT consumer, idempotency_key, message_id, event_type, processed_at FROM removed WHERE $6::boolean
 )
-SELECT count(*) FROM removed
+SELECT
+    (extract(epoch FROM seen.last) * 1000000)::bigint, seen.keys, (SELECT count(*) FROM removed),
+    (extract(epoch FROM waiting.processed_at) * 1000000)::bigint
+FROM (SELECT max(processed_at) AS last, count(*) AS keys FROM (SELECT processed_at FROM page LIMIT $5) AS first) AS seen
+LEFT JOIN (
+    SELECT processed_at FROM page WHERE has_expired AND (place, source) NOT IN (SELECT place, source FROM old) LIMIT $5
+) AS waiting ON true
 
 -- on sqlite
 INSERT INTO inbox_message_archive (consumer, idempotency_key, message_id, event_type, processed_at)

@@ -56,8 +56,14 @@ impl Content {
         &self.0
     }
 
+    /// Whether two events with one key are duplicates. An unknown content counts as equal.
+    pub(crate) fn are_equal(one: Option<&Self>, other: Option<&Self>) -> bool {
+        one.zip(other)
+            .is_none_or(|(one, other)| !one.differs_from(other))
+    }
+
     /// Whether the two are different events.
-    pub(crate) fn differs_from(&self, other: &Self) -> bool {
+    fn differs_from(&self, other: &Self) -> bool {
         let (mut one, mut other) = (self.0.split(' '), other.0.split(' '));
         let is_same_version = one.next() == other.next();
         let is_same_type = one.next() == other.next();

@@ -113,11 +113,14 @@ impl HandlerRegistration {
         })
     }
 
-    /// The fingerprint to compare if another message has the same key. `None` if each message with that key is a
-    /// duplicate, as with `shared_key`.
+    /// Whether each message under a known key is a duplicate: the key contains the message id, or is a `shared_key`.
+    pub(crate) fn trusts_key(&self) -> bool {
+        self.template.is_none_or(|key| key.is_shared)
+    }
+
+    /// The fingerprint to compare if another message has the same key.
     pub(crate) fn deciding_content(&self, message: &Message) -> Option<Content> {
-        let template = self.template.filter(|key| !key.is_shared);
-        template.map(|_| Content::of(message))
+        (!self.trusts_key()).then(|| Content::of(message))
     }
 
     /// The scope of the handler's key and stream for a message.

@@ -83,21 +83,16 @@ impl<'a> KeyedMessage<'a> {
         self.handler.registration.key_has_sequence && self.message.metadata.aggregate.is_some()
     }
 
-    /// Whether each message under its key is a duplicate.
-    pub(super) fn trusts_key(self) -> bool {
-        let template = self.handler.registration.template;
-        template.is_none_or(|key| key.is_shared)
-    }
-
     /// Returns a failure unless it is a duplicate of the message that has its key.
     pub(super) fn conflict_with(self, owner: &KeyOwner) -> Option<Failure> {
-        if self.trusts_key() || owner.message_id == self.message.metadata.message_id.as_uuid() {
+        if owner.message_id == self.message.metadata.message_id.as_uuid() {
             return None;
         }
+        let content = self.handler.registration.deciding_content(self.message)?;
         if self.has_sequence() {
             return Some(reused_sequence(owner));
         }
-        let is_other = !owner.has_content(self.content().as_ref());
+        let is_other = !Content::are_equal(owner.content.as_ref(), Some(&content));
         is_other.then(|| self.other_event(owner))
     }
 
@@ -175,7 +170,7 @@ pub(super) async fn find_conflict(
     transaction: &mut WriteTransaction,
     mut messages: Vec<KeyedMessage<'_>>,
 ) -> Result<Option<Failure>, Error> {
-    messages.retain(|keyed| !keyed.trusts_key());
+    messages.retain(|keyed| !keyed.handler.registration.trusts_key());
     let Some(consumer) = messages
         .first()
         .map(|one| one.handler.registration.consumer)

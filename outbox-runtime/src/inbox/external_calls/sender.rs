@@ -6,6 +6,7 @@
 
 use super::request::PendingCall;
 use super::steps::ExternalCalls;
+use crate::domain::Content;
 use crate::inbox::failure::Failure;
 use crate::store::{CallRow, CallState, FailureCode, KeyOwner, Session, SqlResult, first_call_key};
 
@@ -49,7 +50,7 @@ impl ExternalCalls {
         };
         Ok(match keyed.conflict_with(&owner) {
             Some(failure) => Err(failure),
-            None if owner.has_content(content.as_ref()) => Ok(row),
+            None if Content::are_equal(owner.content.as_ref(), content.as_ref()) => Ok(row),
             // With `shared_key`, it is a duplicate as soon as the handler of the first event has stored the key.
             None if sender.is_discarded => Err(keyed.other_event(&owner)),
             None => Err(Failure::of_runtime(FailureCode::BehindFirst, BEHIND_FIRST)),

@@ -52,8 +52,10 @@ impl Store {
         let owners = self.owners_of_jobs(connection, jobs).await?;
         let keys = jobs.iter().map(|&(consumer, job)| {
             let stored = |key: &&str| owners.get(&(consumer, (*key).to_owned()));
-            let is_duplicate =
-                |key: &&str| stored(key).is_some_and(|one| job.duplicates(one.as_ref()));
+            let is_duplicate = |key: &&str| {
+                stored(key)
+                    .is_some_and(|one| Content::are_equal(job.content.as_ref(), one.as_ref()))
+            };
             job.key()
                 .filter(|key| job.content.is_none() || is_duplicate(key))
         });

@@ -40,12 +40,6 @@ impl AwaitedMessage {
         self.key.as_deref().filter(|key| !key.contains('\0'))
     }
 
-    /// Whether it is a duplicate if its key is stored with this content.
-    pub(super) fn duplicates(&self, stored: Option<&Content>) -> bool {
-        let both = self.content.as_ref().zip(stored);
-        both.is_none_or(|(own, stored)| !own.differs_from(stored))
-    }
-
     /// The argument of a statement, from pairs of a consumer's stored name and a message, and a key for each.
     pub(super) fn rows<'a>(
         messages: &[(&'a str, &Self)],
@@ -74,7 +68,9 @@ impl Store {
         let mut rows = Vec::with_capacity(found.len());
         for ((content, is_handled, is_dead), (_, message)) in found.into_iter().zip(messages) {
             let stored = content.map(|text| (!text.is_empty()).then_some(Content(text)));
-            let is_duplicate = stored.is_some_and(|stored| message.duplicates(stored.as_ref()));
+            let is_duplicate = stored.is_some_and(|stored| {
+                Content::are_equal(message.content.as_ref(), stored.as_ref())
+            });
             rows.push((is_handled || is_duplicate, is_dead));
         }
         let rows = rows

@@ -53,14 +53,6 @@ pub(crate) struct KeyOwner {
     pub(crate) content: Option<Content>,
 }
 
-impl KeyOwner {
-    /// Whether an event with this content is its duplicate. An unknown content counts as equal.
-    pub(crate) fn has_content(&self, content: Option<&Content>) -> bool {
-        let both = self.content.as_ref().zip(content);
-        both.is_none_or(|(own, other)| !own.differs_from(other))
-    }
-}
-
 impl FromRow for KeyOwner {
     fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
         Ok(Self {

@@ -8,7 +8,7 @@ use uuid::Uuid;
 
 use super::database::{Database, ServiceError};
 use super::progress::DeliveryProgress;
-use crate::domain::{MessageId, Shard};
+use crate::domain::{Content, MessageId, Shard};
 use crate::handler::HandlerRegistration;
 use crate::store::{CallState, FlowEvent, ParkedMessage, Receipt, Subscription};
 
@@ -242,11 +242,9 @@ impl<'a> Inbox<'a> {
             .database
             .read(|reader| reader.key_owner(consumer, key.clone()));
         let own = handler.deciding_content(&message);
-        Ok(Some(
-            owner
-                .await?
-                .is_some_and(|owner| owner.has_content(own.as_ref())),
-        ))
+        Ok(Some(owner.await?.is_some_and(|owner| {
+            Content::are_equal(owner.content.as_ref(), own.as_ref())
+        })))
     }
 
     fn receipts_of(&self, id: MessageId) -> impl Iterator<Item = &Receipt> {

@@ -1,9 +1,12 @@
 //! Two messages with one idempotency key.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use outbox_runtime::Message;
-use outbox_runtime::dead_letters::{Note, ParkedFilter};
+use outbox_runtime::dead_letters::{
+    NextStep, Note, OperatorAction, ParkedFilter, Refusal, Selection,
+};
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
@@ -24,6 +27,9 @@ on_each_database!(
     a_reused_key_in_a_batch_is_parked_alone,
     a_reused_key_behind_a_parked_message_is_not_dropped,
     a_requeue_for_another_cause_does_not_accept_a_reused_key,
+    #[ci(all)]
+    a_run_leaves_a_conflict_alone_that_its_first_chunk_has_released,
+    a_requeue_by_id_refuses_a_conflict_after_its_preview,
     #[ci(all)]
     another_event_under_a_known_key_is_a_dead_letter_that_delays_nothing,
     #[ci(all)]
@@ -95,6 +101,23 @@ impl<DB: TestDatabase> Service<DB> {
         let outcome = self.subscriber.deliver(message).await.unwrap();
         assert_eq!(outcome, DeliveryOutcome::Acknowledged);
     }
+
+    /// Parks a dead letter, and behind it a message whose key is in the inbox. Returns the selection of both by their ids.
+    async fn hide_conflict(&self, fixture: &Fixture<DB>, account: &str) -> Selection {
+        self.deliver(&refund(account, 1, 1)).await;
+        let poison = Behaviour::Fail(FailureKind::Permanent);
+        self.script.set(BY_SEQUENCE, [poison]);
+        self.deliver(&refund(account, 2, 10)).await;
+        self.deliver(&refund(account, 1, 100)).await;
+        let both = ParkedFilter::new().parked().aggregate_id(account);
+        let page = fixture.outbox.dead_letters().list(&both, None, 3).await;
+        page.unwrap().messages.iter().map(|one| one.id).collect()
+    }
+}
+
+/// Lets the clock of SQLite, which has milliseconds, tell what follows from what came before.
+async fn next_millisecond() {
+    tokio::time::sleep(Duration::from_millis(2)).await;
 }
 
 async fn another_message_under_a_sequence_key_is_a_dead_letter_until_it_is_requeued<DB>(
@@ -211,6 +234,77 @@ async fn a_requeue_for_another_cause_does_not_accept_a_reused_key<DB: TestDataba
     service.running.wait_for_handled(2).await;
     service.running.stop().await.unwrap();
     assert_eq!(balance(&fixture, "a").await, 11);
+}
+
+async fn a_run_leaves_a_conflict_alone_that_its_first_chunk_has_released<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let service = Service::start(&fixture, &[BY_SEQUENCE], options()).await;
+    let dead_letters = fixture.outbox.dead_letters();
+    let note = || Note::new("test", "the poison is gone").unwrap();
+    for (conflicts, account, cents) in [(1, "a", 11), (2, "b", 1), (3, "c", 11)] {
+        let ids = service.hide_conflict(&fixture, account).await;
+        let dead = ParkedFilter::new().aggregate_id(account);
+        let (run, refusals) = match account {
+            "a" => (dead_letters.requeue(dead, note()), vec![]),
+            "b" => (dead_letters.discard(dead, note()), vec![]),
+            _ => (
+                dead_letters.requeue(ids, note()),
+                vec![Refusal::FailedSince],
+            ),
+        };
+        let mut run = run.chunk_size(1);
+        let mode = || Mode::Apply(note());
+        fixture
+            .outbox
+            .pause_consumer(BY_SEQUENCE, mode())
+            .await
+            .unwrap();
+        run.next_chunk().await.unwrap();
+        next_millisecond().await;
+        fixture
+            .outbox
+            .resume_consumer(BY_SEQUENCE, mode())
+            .await
+            .unwrap();
+        fixture.wait_for(REUSED, conflicts).await;
+
+        let totals = run.finish().await.unwrap();
+        let refused = Vec::from_iter(totals.refusals.iter().map(|one| one.first));
+        assert_eq!((totals.done, refused), (1, refusals), "{account}");
+        assert_eq!(fixture.number(REUSED).await, conflicts, "{account}");
+        assert_eq!(balance(&fixture, account).await, cents, "{account}");
+    }
+    service.running.stop().await.unwrap();
+
+    // Operators select all of these conflicts by their cause.
+    let causes = fixture.outbox.operations().message_causes(10).await;
+    let causes = causes.unwrap().causes;
+    let found = Vec::from_iter(causes.iter().map(|one| (one.dead, one.next_step())));
+    assert_eq!(found, [(3, NextStep::DecideKeyConflict)]);
+}
+
+async fn a_requeue_by_id_refuses_a_conflict_after_its_preview<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let service = Service::start(&fixture, &[BY_SEQUENCE], options()).await;
+    let ids = service.hide_conflict(&fixture, "a").await;
+    let operations = fixture.outbox.operations();
+    let preview = operations.preview_messages(OperatorAction::Requeue, ids.clone());
+    let previewed = preview.await.unwrap().selection;
+    next_millisecond().await;
+    assert_eq!(fixture.requeue(ParkedFilter::new()).await, 1);
+    fixture.wait_for(REUSED, 1).await;
+
+    let dead_letters = fixture.outbox.dead_letters();
+    for (selection, expected) in [(previewed, Some(Refusal::FailedSince)), (ids, None)] {
+        let mut run = dead_letters.requeue(selection, Note::new("test", "fixed").unwrap());
+        let outcomes = run.next_chunk().await.unwrap().unwrap().outcomes;
+        assert_eq!(outcomes[1].refusal, expected);
+    }
+    service.running.wait_for_handled(3).await;
+    service.running.stop().await.unwrap();
+    assert_eq!(balance(&fixture, "a").await, 111);
 }
 
 async fn another_event_under_a_known_key_is_a_dead_letter_that_delays_nothing<DB: TestDatabase>(

@@ -158,6 +158,8 @@ impl<DB: Backend> DeadLetters<DB> {
     /// Relays and consumers in this process start immediately, others at their next poll. Messages
     /// of a consumer that is not running stay parked.
     ///
+    /// The requeue of a message whose key another event has gives it an effect of its own.
+    ///
     /// A filter never selects discarded messages. If you pass the id of one, it is refused.
     ///
     /// Call [`Run::finish`] or [`Run::next_chunk`] to start it.
@@ -176,6 +178,10 @@ impl<DB: Backend> DeadLetters<DB> {
     ///
     /// Retrying and waiting messages can be discarded, too. The messages behind them continue. An event is refused
     /// until the position of its shard has passed it.
+    ///
+    /// A discard does not undo an external call, and no handler gets its answer. So a customer may have paid for an
+    /// order that stays unpaid. [`preview_messages`](crate::operations::Operations::preview_messages) warns about each
+    /// call that has or may have happened, as the command and the console do.
     ///
     /// Call [`Run::finish`] or [`Run::next_chunk`] to start it.
     #[must_use = "a `Run` does nothing until you call `finish` or `next_chunk`"]

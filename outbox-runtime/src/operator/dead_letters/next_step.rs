@@ -30,6 +30,8 @@ pub enum NextStep {
     DiscardAfterFailureEvent,
     /// It waits for the rate limit of its external call until this time. If the limit was removed, requeue it.
     WaitsForRate(OffsetDateTime),
+    /// Another event has its idempotency key. Requeue it if it needs an effect of its own, or else discard it.
+    DecideKeyConflict,
 }
 
 impl NextStep {
@@ -46,6 +48,7 @@ impl NextStep {
             }
             (_, Some(FailureCode::InvalidMessage)) => Self::ResendAndDiscard,
             (_, Some(FailureCode::InvalidRow)) => Self::FixRowOrDiscard,
+            (_, Some(code)) if code.is_reused_key() => Self::DecideKeyConflict,
             _ => Self::Requeue,
         }
     }

@@ -5,6 +5,7 @@ use time::OffsetDateTime;
 
 use super::distinct_errors::{ErrorCount, distinct_errors};
 use super::error::{DeadLetterError, READING};
+use super::filter::ParkedFilter;
 use super::messages::MAX_COUNT;
 use super::report::Outcome;
 use super::run::{RunState, Selection};
@@ -33,11 +34,10 @@ pub struct Preview {
     pub errors: Vec<ErrorCount>,
     /// What an operator must know before the change, such as external calls that have happened. The texts can change.
     pub warnings: Vec<String>,
-    /// The selection for the real run. A filter leaves out messages that are parked or become dead after the preview.
+    /// The selection for the real run. It is [limited](Selection::as_of) to the time of the preview.
     #[serde(skip)]
     pub selection: Selection,
-    /// For a filter, the database's time of the preview. With [`as_of`](super::ParkedFilter::as_of), another process
-    /// can make the same selection.
+    /// The database's time of the preview. With [`as_of`](Selection::as_of), another process can make the same selection.
     #[serde(skip)]
     pub as_of: Option<OffsetDateTime>,
 }
@@ -60,17 +60,13 @@ impl Service {
     pub(crate) async fn preview_messages(
         &self,
         action: OperatorAction,
-        mut selection: Selection,
+        selection: Selection,
     ) -> Result<Preview, DeadLetterError> {
-        let (selected, is_partial, mut messages) = if let Some(ids) = &selection.ids {
-            (
-                ids.len() as u64,
-                false,
-                self.messages_with_ids(ids, &selection).await?,
-            )
+        let now = store_read!(self, READING, current_time())?;
+        let selection = selection.as_of(now);
+        let (selected, is_partial, messages) = if let Some(ids) = &selection.ids {
+            (ids.len() as u64, false, self.messages_with_ids(ids).await?)
         } else {
-            let now = store_read!(self, READING, current_time())?;
-            selection.filter.criteria.as_of = Some(now);
             let filter = &selection.filter;
             let mut search = Search::new(self, filter, i64::MIN)
                 .await?
@@ -87,10 +83,8 @@ impl Service {
             _ => run.next_chunk().await?,
         };
         let sample = chunk.map(|chunk| chunk.outcomes).unwrap_or_default();
-        messages.retain(|(_, is_discarded, _)| !is_discarded);
-        let mut errors =
-            distinct_errors(messages.iter().filter_map(|(.., error)| error.as_deref()));
-        let ids = Vec::from_iter(messages.iter().map(|(id, ..)| *id));
+        let mut errors = distinct_errors(messages.iter().filter_map(|(_, error)| error.as_deref()));
+        let ids = Vec::from_iter(messages.iter().map(|(id, _)| *id));
         let failures = store_read!(self, READING, failures(&ids))?;
         let mut warnings = self.call_warnings(action, &ids, &failures).await?;
         if action == OperatorAction::Requeue {
@@ -126,13 +120,12 @@ impl Service {
     async fn messages_with_ids(
         &self,
         ids: &BTreeSet<ParkedId>,
-        selection: &Selection,
     ) -> Result<Vec<LastError>, DeadLetterError> {
         let ids = Vec::from_iter(ids.iter().map(|id| id.number()));
         let request = ParkedRequest {
             limit: MAX_COUNT.into(),
             ids: &ids,
-            criteria: &selection.filter.criteria,
+            criteria: &ParkedFilter::new().parked().criteria,
         };
         let messages = store_read!(self, READING, parked_errors(&request))?;
         Ok(messages)

@@ -127,6 +127,10 @@ pub enum Refusal {
     /// It was no valid event when it arrived, so it has neither the event's id nor its payload.
     #[error("it is not a valid event; ask the sender to publish it again, and discard it")]
     Invalid,
+    /// It has failed after the preview, or after the start of the run. A requeue would accept an error that the operator
+    /// has not seen, such as a conflict of keys.
+    #[error("it has failed after the dry run or during this run; read its error, and try again")]
+    FailedSince,
 }
 
 /// The totals of a run. `Display` prints, for example, "3 done, 1 refused: 1 because it was discarded before".

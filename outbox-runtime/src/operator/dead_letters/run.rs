@@ -1,16 +1,18 @@
 use std::collections::{BTreeSet, HashMap};
 use std::marker::PhantomData;
 
+use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::error::{DeadLetterError, check_range};
+use super::error::{DeadLetterError, READING, check_range};
 use super::filter::ParkedFilter;
 use super::report::{ChunkReport, Outcome, Refusal, Target, Totals, find_refusal};
 use super::search::{Search, use_stored_name};
 use crate::operator::mode::Mode;
-use crate::service::{Service, WriteTransaction};
+use crate::service::{Service, WriteTransaction, store_read};
 use crate::store::{
-    Backend, Error, OperatorAction, ParkedId, ParkedMessage, ParkedRequest, ParkedState, Signal,
+    Backend, Criteria, Error, OperatorAction, ParkedId, ParkedMessage, ParkedRequest, ParkedState,
+    Signal,
 };
 use crate::unit_of_work::Outbox;
 use crate::unit_of_work::retry;
@@ -37,6 +39,19 @@ pub struct Selection {
     /// `None` if the messages are chosen by filter.
     pub(super) ids: Option<BTreeSet<ParkedId>>,
     pub(super) filter: ParkedFilter,
+}
+
+impl Selection {
+    /// Limits a change to what the operator has seen at the [time of a preview](super::Preview::as_of). Default: the
+    /// start of the run.
+    ///
+    /// A filter leaves out messages that were parked or have failed since. The requeue of such a message by its id is
+    /// refused with [`Refusal::FailedSince`].
+    #[must_use]
+    pub const fn as_of(mut self, time: OffsetDateTime) -> Self {
+        self.filter.criteria.as_of = Some(time);
+        self
+    }
 }
 
 impl From<ParkedId> for Selection {
@@ -67,6 +82,9 @@ impl From<ParkedFilter> for Selection {
 ///
 /// Each chunk is one transaction. If you chose messages by id, the report contains all of them. If you chose them by
 /// filter, messages that no longer match are left out.
+///
+/// A chunk lets the messages behind its own continue, and these can fail while the run lasts. You have not seen those
+/// failures, so the run [leaves them alone](Selection::as_of).
 ///
 /// ```
 /// # use outbox_runtime::prelude::*;
@@ -179,6 +197,10 @@ impl RunState {
         if self.totals.is_partial {
             return Ok(None);
         }
+        if self.selection.filter.criteria.as_of.is_none() {
+            let now = store_read!(self.service, READING, current_time())?;
+            self.selection.filter.criteria.as_of = Some(now);
+        }
         let (numbers, has_stopped) = self.candidates().await?;
         let Some(&last) = numbers.last() else {
             self.totals.is_partial = has_stopped;
@@ -281,12 +303,25 @@ impl RunState {
         }
         let mut criteria = self.selection.filter.criteria.clone();
         let names = use_stored_name(&self.service, connection, &mut criteria).await?;
-        let request = ParkedRequest {
+        let by_id = self.selection.ids.is_some();
+        let request = |criteria| ParkedRequest {
             limit: i64::MAX,
             ids: numbers,
-            criteria: &criteria,
+            criteria,
         };
-        let mut messages = store.list_parked(connection, &request).await?;
+        // The report has each message that was chosen by its id, whenever it has failed.
+        let reported = Criteria {
+            as_of: criteria.as_of.filter(|_| !by_id),
+            ..criteria.clone()
+        };
+        let mut messages = store.list_parked(connection, &request(&reported)).await?;
+        let mut failed_since = BTreeSet::<i64>::new();
+        if by_id && self.action == OperatorAction::Requeue {
+            failed_since.extend(numbers);
+            for (seen, _) in store.parked_errors(connection, &request(&criteria)).await? {
+                failed_since.remove(&seen);
+            }
+        }
         for message in &mut messages {
             names.show(&mut message.consumer);
         }
@@ -303,12 +338,13 @@ impl RunState {
             .into_iter()
             .map(|message| (message.id.number(), message))
             .collect();
-        let by_id = self.selection.ids.is_some();
         let outcomes = numbers.iter().filter_map(|&number| {
             let id = ParkedId::new(number);
             match messages.remove(&number) {
                 Some(message) => {
-                    let refusal = find_refusal(self.action, &message, locked.contains(&number));
+                    let is_unseen = failed_since.contains(&number);
+                    let refusal = find_refusal(self.action, &message, locked.contains(&number))
+                        .or(is_unseen.then_some(Refusal::FailedSince));
                     let behind = behind.remove(&number).unwrap_or_default();
                     Some(Outcome {
                         id,

@@ -19,8 +19,8 @@ const MAX_STEPS: u32 = 20;
 /// Maximum number of messages that a bounded search reads for a condition without an index.
 const MAX_SCANNED: i64 = 100_000;
 
-/// The id of a message, whether it is discarded, and its last error.
-pub(super) type LastError = (i64, bool, Option<String>);
+/// The id of a message, and its last error.
+pub(super) type LastError = (i64, Option<String>);
 /// Reads the rows of the candidates that match.
 type Query<T> = for<'a> fn(
     &'a Store,

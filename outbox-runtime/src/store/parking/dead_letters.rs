@@ -202,12 +202,12 @@ impl Store {
         Ok(all)
     }
 
-    /// The id of each listed message, whether it is discarded, and its last error.
+    /// The id of each listed message, and its last error.
     pub(crate) async fn parked_errors(
         &self,
         connection: &mut dyn Session,
         request: &ParkedRequest<'_>,
-    ) -> SqlResult<Vec<(i64, bool, Option<String>)>> {
+    ) -> SqlResult<Vec<(i64, Option<String>)>> {
         let errors = self.sql.parked_errors.around(&self.sql.parked_list);
         request.query(&errors).all(connection).await
     }

@@ -75,12 +75,12 @@ impl Setup {
         problems.cloned().collect()
     }
 
-    /// Stores the declared schedules, and returns the task that raises their ticks.
     pub(super) fn schedule_names(&self) -> Vec<String> {
         let all = self.declared.iter().flatten();
         all.map(|one| one.name.clone()).collect()
     }
 
+    /// Stores the declared schedules, and returns the task that raises their ticks.
     pub(super) async fn declare_schedules(&mut self) -> Result<RecurringTask, AppError> {
         let declared = Vec::from_iter(std::mem::take(&mut self.declared).into_iter().flatten());
         if let Some(tenants) = self.service.tenants {

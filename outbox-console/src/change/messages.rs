@@ -51,22 +51,21 @@ impl ChangeMessages {
             Ok(ids)
         });
         let ids = ids.await?;
-        let (selection, is_planned) = match (params.get("id"), as_of) {
-            (Some(_), _) => (ids.iter().copied().collect(), true),
+        let selection: Selection = match params.get("id") {
+            Some(_) => ids.iter().copied().collect(),
             // The empty filter would select all dead letters.
-            (None, _) if params.get("ticked").is_some() => {
+            None if params.get("ticked").is_some() => {
                 return Err(Failure::invalid(
                     "no message is ticked; go back, and tick at least one",
                 ));
             }
-            (None, Some(time)) => (filter(params)?.as_of(time).into(), true),
-            (None, None) => (filter(params)?.into(), false),
+            None => filter(params)?.into(),
         };
         Ok(Self {
             action,
-            selection,
+            selection: as_of.into_iter().fold(selection, Selection::as_of),
             ids,
-            is_planned,
+            is_planned: as_of.is_some() || params.get("id").is_some(),
             total: params.parse("total")?,
         })
     }

@@ -165,6 +165,9 @@ fn advice(step: NextStep, message: &ParkedMessage) -> &'static str {
             "Its row is invalid. Correct it in outbox_parked_message and requeue it, or discard it."
         }
         NextStep::ResendAndDiscard => "Ask the sender to publish it again, and then discard it.",
+        NextStep::DecideKeyConflict => {
+            "Another event has its key. Requeue it if it needs an effect of its own, or else discard it."
+        }
         NextStep::WaitsBehind(_) => "It waits behind an earlier message of its aggregate.",
         NextStep::DeployHandler => {
             "It waits for a program with a handler for its type and version."

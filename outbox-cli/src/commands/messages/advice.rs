@@ -35,6 +35,11 @@ pub(in crate::commands) fn advice(step: NextStep, messages: &str, service: &str)
             "Ask the sender to publish a valid event. Then: {}",
             change("discard")
         )],
+        NextStep::DecideKeyConflict => vec![
+            "Another event has the same key.".to_owned(),
+            format!("If this one needs an effect of its own: {}", change("requeue")),
+            format!("If not: {}", change("discard")),
+        ],
         NextStep::WaitsBehind(first) => {
             vec![format!(
                 "It waits for: outbox messages show {first} {service}"

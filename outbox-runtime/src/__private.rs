@@ -62,14 +62,15 @@ pub use crate::handler::{EmptyHandler, EventDecoder, FailureEntry, FailureFuncti
 pub use crate::saga::SagaContext;
 pub use crate::saga::definition::{
     AfterEndMethod, Method, Next, On, RaisedBySaga, Saga, SagaRaises, SagaRegistration, SagaState,
-    Timeout, TimeoutMethod, read_state,
+    Timeout, TimeoutMethod, id_text, read_state,
 };
 pub use crate::store::trace::trace;
 pub use crate::store::{
     AggregateRows, AsRow, Backend, Change, Child, ChildRow, ChildTable, Children, Collection,
-    ColumnNames, ColumnRole, ColumnTypes, CompositeId, CustomPersistence, EnumLabels, GeneratedId,
-    IdPart, IdSource, Nodes, Output, Persist, RowLock, Table, TableMapping, UniqueKey, ValueObject,
-    ValueObjectRow, Values, Variants, add_nodes, load_mapped, renamed,
+    ColumnNames, ColumnRole, ColumnTypes, CompositeId, CustomAggregate, CustomPersistence,
+    EnumLabels, GeneratedId, IdPart, IdSource, Nodes, Output, Persist, RowLock, Table,
+    TableMapping, UniqueKey, ValueObject, ValueObjectRow, Values, Variants, add_nodes, load_mapped,
+    renamed,
 };
 pub use crate::unit_of_work::UnitOfWork;
 pub use sqlx::error::BoxDynError;

@@ -98,6 +98,7 @@ pub use error::{options_error::OptionsError, problem::Problem};
 pub use handler::{Answer, Call, CallError, Classify, FailureKind, HandlerError, Lookup, State};
 #[cfg(feature = "reqwest")]
 pub use inbox::external_calls::{CallClient, CallResponse};
+pub use operator::check::StoredCheck;
 #[cfg(feature = "sequences")]
 pub use operator::sequences;
 pub use operator::{
@@ -113,7 +114,7 @@ pub use store::{
     NamesError, OnceError, Persist, RowLock, Stores, UniqueKey, UsageError, ValueObject,
 };
 pub use unit_of_work::{
-    AggregateReport, ChangeResult, EventLimits, EventStatement, EventStatementBuilder,
+    AggregateReport, ChangeResult, CheckReport, EventLimits, EventStatement, EventStatementBuilder,
     IdempotencyKey, IfMatch, Once, OnceRequest, OnceUnitOfWork, Outbox, OutboxBuilder, Savepoint,
     UnitOfWork, is_version_conflict,
 };

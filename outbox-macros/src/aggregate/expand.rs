@@ -33,7 +33,10 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
     let mapping = aggregate.mapping.as_ref();
     let functions = mapping.map(|mapping| functions(aggregate, mapping, runtime));
     let persist = persist(aggregate, runtime);
-    let registration = mapping.map(|_| registration(aggregate, runtime));
+    let registration = match mapping {
+        Some(_) => registration(aggregate, runtime),
+        None => register(runtime, quote!(#runtime::CustomAggregate(#type_name))),
+    };
     let stored_copy = stored_copy(aggregate, runtime);
     let facts = facts(aggregate, runtime);
     let skipped = mapping.and_then(|mapping| describe_skipped(ident, &mapping.skipped, runtime));

@@ -32,7 +32,7 @@ pub(super) fn persist(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStre
             let children = ChildrenCode::new(ident, &mapping.children, runtime);
             let columns = [&aggregate.id].into_iter().chain(&mapping.others);
             let checks = FieldChecks::new(ident, "aggregate", columns, runtime);
-            let body = mapped(aggregate, mapping, &children, &checks.refuse, runtime);
+            let body = mapped(aggregate, mapping, &children, &checks, runtime);
             let mut items = items(aggregate, mapping, runtime);
             items.extend([children.aliases, checks.items]);
             bounds.extend(children.bounds);
@@ -89,7 +89,7 @@ fn mapped(
     aggregate: &Aggregate,
     mapping: &Mapping,
     children: &ChildrenCode,
-    refuse: &TokenStream,
+    checks: &FieldChecks,
     runtime: &RuntimePath,
 ) -> TokenStream {
     let (id, root) = (&aggregate.id, &aggregate.root);
@@ -105,14 +105,17 @@ fn mapped(
     let ChildrenCode {
         types: child_types,
         reads: child_reads,
+        are_storable,
         function: add_children,
         ..
     } = children;
+    let (refuse, is_storable) = (&checks.refuse, &checks.is_storable);
     let read_id = id.read_value(runtime);
     let defaults = default_fields(&mapping.skipped);
     let write_key = write_key(mapping, runtime);
     quote! {
         const __LOADS_MAPPED: ::core::primitive::bool = true;
+        const __IS_STORABLE: ::core::primitive::bool = #is_storable #are_storable;
 
         fn load<'a>(
             connection: &'a mut <__DB as #runtime::sqlx::Database>::Connection,

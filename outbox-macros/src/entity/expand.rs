@@ -30,7 +30,11 @@ pub(super) fn expand(entity: &Entity, rename_all: &str, runtime: &RuntimePath) -
     let reads = columns().map(|column| column.read_from_row(runtime));
     let defaults = default_fields(&entity.skipped);
     let types = columns().map(|column| column.column_type(runtime));
-    let FieldChecks { items, refuse } = FieldChecks::new(ident, "entity", columns(), runtime);
+    let FieldChecks {
+        items,
+        refuse,
+        is_storable,
+    } = FieldChecks::new(ident, "entity", columns(), runtime);
     let checked_id = id.id_type();
     let is_optional = is_option(id_type, runtime);
     let id_check = quote_spanned! {error_span(id_type.span())=>
@@ -44,6 +48,7 @@ pub(super) fn expand(entity: &Entity, rename_all: &str, runtime: &RuntimePath) -
         bounds: child_bounds,
         reads: child_reads,
         types: child_types,
+        are_storable,
         function,
     } = ChildrenCode::new(ident, &entity.children, runtime);
     let tables = entity
@@ -79,6 +84,8 @@ pub(super) fn expand(entity: &Entity, rename_all: &str, runtime: &RuntimePath) -
         where
             #bounds #child_bounds
         {
+            const __IS_STORABLE: ::core::primitive::bool = #is_storable #are_storable;
+
             #write_id
             #function
 

@@ -19,6 +19,8 @@ pub(crate) struct ChildrenCode {
     pub(crate) reads: TokenStream,
     /// The statements that add to `types`.
     pub(crate) types: TokenStream,
+    /// The end of the expression for `__IS_STORABLE`.
+    pub(crate) are_storable: TokenStream,
     /// The function `__add_children`.
     pub(crate) function: Option<TokenStream>,
 }
@@ -42,6 +44,10 @@ impl ChildrenCode {
                 .extend(quote!(#field: rows.children::<#ty, #element>(#index)?,));
             code.types
                 .extend(quote!(#runtime::ColumnTypes::children::<#ty, #element>(types);));
+            if child.column.is_none() {
+                let row = quote!(<<#ty as #runtime::Children>::Child as #runtime::ChildRow<__DB>>);
+                code.are_storable.extend(quote!(&& #row::__IS_STORABLE));
+            }
             let name = unraw(field);
             arms.extend(quote!(#index => #runtime::add_nodes::<__DB, #ty, #element>(#name, &self.#field, __nodes),));
         }

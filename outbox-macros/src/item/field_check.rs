@@ -20,6 +20,8 @@ pub(crate) struct FieldChecks {
     pub(crate) items: TokenStream,
     /// The statement that fails the build of a function with the parameter `__DB`, once it is used, if `__DB` can't store a field.
     pub(crate) refuse: TokenStream,
+    /// The constant expression that is `false` if `refuse`, or that of an embedded value object, would fail.
+    pub(crate) is_storable: TokenStream,
 }
 
 impl FieldChecks {
@@ -31,13 +33,18 @@ impl FieldChecks {
         runtime: &RuntimePath,
     ) -> Self {
         let (mut items, mut refusals) = (TokenStream::new(), TokenStream::new());
-        let mut on_database = TokenStream::new();
+        let (mut on_database, mut is_storable) = (TokenStream::new(), quote!(true));
         for column in columns {
             items.extend(column.declare_alias(owner, runtime));
+            let alias = column.checked();
+            if column.kind == ColumnKind::Embedded {
+                is_storable
+                    .extend(quote!(&& <#alias as #runtime::ValueObjectRow<__DB>>::__IS_STORABLE));
+            }
             if column.is_probed() {
+                is_storable.extend(quote!(&& #alias::is_stored_on::<__DB>()));
                 let span = error_span(column.field.span());
                 let runtime = runtime.at(span);
-                let alias = column.checked();
                 let message = format_ident!("IN_{}", attribute.to_uppercase(), span = span);
                 refusals
                     .extend(quote_spanned!(span=> #runtime::refuse::<__Unit>(#alias::#message);));
@@ -70,6 +77,7 @@ impl FieldChecks {
         Self {
             items,
             refuse: refuse.unwrap_or_default(),
+            is_storable,
         }
     }
 }

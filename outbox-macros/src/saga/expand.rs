@@ -152,6 +152,7 @@ fn registration(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
             needs_tenant: #needs_tenant,
             decode: |__version, __json| <Self as #runtime::SagaState>::decode(__version, __json).map(::core::mem::drop),
             trace: #runtime::trace::<Self>,
+            id_text: #runtime::id_text::<Self>,
             events: <Self as #runtime::SagaState>::EVENTS,
             states: __states,
             timeouts: &[#(#timeouts),*],

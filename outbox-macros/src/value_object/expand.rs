@@ -68,7 +68,11 @@ pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> Token
         .map(|column| column_count(column, runtime))
         .chain(label);
     let bounds = bounds(fields.iter().copied(), runtime);
-    let FieldChecks { items, refuse } = FieldChecks::new(ident, "value_object", fields, runtime);
+    let FieldChecks {
+        items,
+        refuse,
+        is_storable,
+    } = FieldChecks::new(ident, "value_object", fields, runtime);
     let code = quote! {
         #items
         #own_items
@@ -95,6 +99,7 @@ pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> Token
             #bounds #own_bounds
         {
             const COLUMN_COUNT: ::core::primitive::usize = #(#counts)+*;
+            const __IS_STORABLE: ::core::primitive::bool = #is_storable;
 
             fn write(
                 &self,

@@ -1,7 +1,7 @@
 use std::any::Any;
 use std::marker::PhantomData;
 
-use crate::store::{Backend, ColumnTypes, Persist};
+use crate::store::{AggregateKind, Backend, ColumnTypes, Persist, Stores};
 
 /// Lets generated code find out whether a database can store an aggregate.
 ///
@@ -16,7 +16,8 @@ impl<A, DB> TypesOn<A, DB> {
 
 /// Implemented if the database can store the aggregate.
 pub trait Storable {
-    /// Adds the types of the columns if `types` is a [`ColumnTypes`] of this database.
+    /// Adds the types of the columns if `types` is a [`ColumnTypes`] of this database. Sets it if it is an
+    /// optional `AggregateKind`.
     fn fill_in(&self, types: &mut dyn Any);
 }
 
@@ -24,6 +25,14 @@ impl<DB: Backend, A: Persist<DB>> Storable for TypesOn<A, DB> {
     fn fill_in(&self, types: &mut dyn Any) {
         if let Some(types) = types.downcast_mut::<ColumnTypes<DB>>() {
             A::column_types(types);
+        } else if let Some(kind) = types.downcast_mut::<Option<&'static AggregateKind<DB>>>() {
+            // rustc compiles only the functions in the value of a constant. Those of other aggregates would fail the build.
+            *kind = const {
+                match A::__IS_STORABLE {
+                    true => Some(<DB as Stores<A>>::__KIND),
+                    false => None,
+                }
+            };
         }
     }
 }

@@ -99,6 +99,7 @@ pub fn add_json<DB: Values, T: JsonValue>(
             let is_equal = |json: &RawValue| Some(equality?(&T::from_json(json).ok()?, value));
             comparison.add_json(T::json_type(), &is_equal);
         }
+        Output::Stored(keys) => keys.skip(),
         Output::Bytes(_) => output.compare_json(&value.to_unchecked_json()?)?,
         _ => {
             // Also checks a column that counts as unchanged, because NaN and `None` have the same JSON.

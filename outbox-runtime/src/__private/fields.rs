@@ -139,6 +139,11 @@ pub const fn stored_on(sqlite: bool, postgres: bool, mysql: bool) -> u8 {
 }
 
 impl<const PROBLEM: u8> Field<PROBLEM> {
+    /// Whether code that stores the field on `DB` builds.
+    pub const fn is_stored_on<DB: Values>() -> bool {
+        matches!(PROBLEM, STORABLE | ONLY_MYSQL..) && Self::problem_on::<DB>("", "", "").is_none()
+    }
+
     /// The message for `DB`, if only other databases store the field.
     pub const fn problem_on<DB: Values>(
         sqlite: &'static str,

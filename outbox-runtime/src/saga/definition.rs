@@ -46,6 +46,14 @@ pub fn read_state<S: DeserializeOwned>(state: &str) -> Result<S, InvalidValue> {
     InvalidValue::read_json(state)
 }
 
+/// Deserializes the id of a saga, and returns the text by which events find it.
+///
+/// # Errors
+/// The invalid field, without its value.
+pub fn id_text<S: SagaState>(id: &str) -> Result<String, InvalidValue> {
+    Ok(read_state::<S::Id>(id)?.to_string())
+}
+
 /// A long-running process over several messages. [`#[saga]`](macro@crate::saga) on an `impl` implements it.
 #[diagnostic::on_unimplemented(
     message = "`{Self}` is not a saga",
@@ -162,6 +170,8 @@ pub struct SagaRegistration {
     pub decode: fn(u32, &str) -> Result<(), InvalidValue>,
     /// Finds the keys of the newest state.
     pub trace: Trace,
+    /// [`id_text`] for this saga.
+    pub id_text: fn(&str) -> Result<String, InvalidValue>,
     /// The names of the events that it declares.
     pub events: &'static [&'static str],
     /// The application states that its methods take.

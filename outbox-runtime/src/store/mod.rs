@@ -122,13 +122,13 @@ pub(crate) use mapping::shape::{Lost, Shape};
 pub(crate) use mapping::trace;
 pub(crate) use mapping::{
     AggregateKind, AnyAggregate, BoxedAggregate, EntityWrites, Facts, IdQueries, IdRows,
-    IdStatement, IdValue, JsonType, LoadedRows, MissedKey, Save, Scan, TableFacts, add_column,
-    create_statements, downcast, downcast_all, erase_ids, table_of,
+    IdStatement, IdValue, JsonType, KeyComparisons, LoadedRows, MissedKey, Save, Scan, TableFacts,
+    add_column, create_statements, downcast, downcast_all, erase_ids, table_of,
 };
 pub use mapping::{
     AggregateRegistration, AggregateRows, AsRow, Child, ChildRow, ChildTable, Children, Collection,
-    ColumnNames, ColumnRole, CompositeId, Element, GeneratedId, Generates, IdPart, IdSource,
-    MappingProblem, Node, Nodes, Output, Table, TableMapping, UniqueKey, ValueObject,
+    ColumnNames, ColumnRole, CompositeId, CustomAggregate, Element, GeneratedId, Generates, IdPart,
+    IdSource, MappingProblem, Node, Nodes, Output, Table, TableMapping, UniqueKey, ValueObject,
     ValueObjectRow, Variants, add_nodes, load_mapped, renamed,
 };
 #[cfg(feature = "testing")]

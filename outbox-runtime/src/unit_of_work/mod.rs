@@ -31,7 +31,8 @@ mod transaction;
 mod work;
 
 pub use aggregates::if_match::IfMatch;
-pub use aggregates::report::AggregateReport;
+pub(crate) use aggregates::report::Section;
+pub use aggregates::report::{AggregateReport, CheckReport};
 pub use aggregates::update::ChangeResult;
 pub(crate) use events::copies::CopiedEvents;
 pub use events::event_statement::{EventStatement, EventStatementBuilder};

@@ -1,7 +1,9 @@
-//! `check_aggregates`. Its first page has 128 aggregates, and later ones about 2,048 rows.
+//! `check_aggregates` and `check_stored`. The first page of a type has 128 aggregates, and later ones about 2,048 rows.
 
+mod keys;
 mod statements;
 mod tenants;
+mod whole;
 
 use outbox_runtime::prelude::*;
 use outbox_runtime::{AggregateReport, CustomPersistence, RowLock, entity};
@@ -57,7 +59,8 @@ pub struct Damage {
 
 /// Letters and digits. A load changes them to lower case, which sorts after the stored form.
 #[value_object(stored_as = String)]
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
+#[serde(try_from = "String")]
 pub struct Row(String);
 
 impl TryFrom<String> for Row {
@@ -156,6 +159,9 @@ impl<DB: Backend> CustomPersistence<DB> for ByHand {
         Ok(false)
     }
 }
+
+const NOT_NORMALIZED: &str =
+    "is not normalized, so a search or a save misses the row; store the value that its type writes";
 
 /// The table `numbers` has 1 to 10,000.
 const NUMBERS: &str = "
@@ -282,15 +288,20 @@ async fn composite_ids_follow_their_index<DB: TestDatabase + Stores<Seat>>(fixtu
         1 | 2 | 2_000 => Err("reserved"),
         _ => Ok(()),
     };
+    let changed = Vec::from_iter((3..=102).map(|n| format!("{n}/b"))).join(", ");
     assert_eq!(
         check(&fixture, rule).await.to_string(),
-        "Seat: 2706 of 4711 stored aggregates failed the check
+        format!(
+            "Seat: 4711 of 4711 stored aggregates failed the check
 - table `checked_seat`: column line can't be decoded: the `TryFrom` of `Row` refuses the value
   count: 2500
+- table `checked_seat`: column line {NOT_NORMALIZED}
+  count: 2005; first ids: {changed}
 - the id is NULL
   count: 201
 - the rule failed: reserved
   count: 5; first ids: 1/b, 2/b, 2000/b, 1/c, 2/c"
+        )
     );
 }
 

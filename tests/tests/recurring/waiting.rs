@@ -65,7 +65,7 @@ async fn a_changed_type_is_reported_at_startup<DB: TestDatabase>(fixture: Fixtur
     fixture.run_sql(change).await;
     let lines = warnings().await;
     let expected = [
-        ["recurring events", "ReportDue", "no type has its version"],
+        ["recurring events", "ReportDue", "this version"],
         ["running sagas", "dunning", "reminders"],
         ["scheduled events", "Night", "number"],
     ];

@@ -8,5 +8,4 @@ mod domain_event;
 mod edits;
 mod models;
 mod options;
-mod stored_aggregates;
 mod unit_of_work;

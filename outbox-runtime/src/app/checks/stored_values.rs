@@ -7,10 +7,11 @@ use std::collections::BTreeMap;
 use std::panic::catch_unwind;
 
 use crate::error::error_text;
-use crate::handler::{EventDecoder, HandlerRegistration};
+use crate::operator::check::payloads::{Program, Table};
 use crate::saga::definition::SagaRegistration;
 use crate::service::Service;
-use crate::store::{Error, SAGA_PLACE, Sample};
+use crate::store::inspect::payloads::StoredPayload;
+use crate::store::{ConsumerList, Error, SAGA_PLACE, Sample};
 
 const PANIC: &str = "its `Deserialize` or its upcast panics";
 
@@ -22,13 +23,15 @@ pub(in crate::app) async fn warn_about_stored_values(service: &Service) -> Resul
         .waiting_samples(&mut *service.acquire().await?)
         .await;
     let samples = samples.map_err(Error::database("checking stored states and payloads"))?;
-    let mut failures = BTreeMap::new();
+    let (program, mut failures) = (Program::new(&[]), BTreeMap::new());
     for sample in &samples {
-        let check = || match sample.place == SAGA_PLACE {
-            true => state_problem(sample),
-            false => payload_problem(sample),
+        let problem = match sample.place == SAGA_PLACE {
+            true => {
+                catch_unwind(|| state_problem(sample)).unwrap_or_else(|_| Some(PANIC.to_owned()))
+            }
+            false => payload_problem(&program, sample),
         };
-        if let Some(reason) = catch_unwind(check).unwrap_or_else(|_| Some(PANIC.to_owned())) {
+        if let Some(reason) = problem {
             failures
                 .entry((&*sample.place, &*sample.name, sample.version))
                 .or_insert(reason);
@@ -57,16 +60,16 @@ fn state_problem(sample: &Sample) -> Option<String> {
     Some(error_text::of_error(&error))
 }
 
-fn payload_problem(sample: &Sample) -> Option<String> {
-    let handlers = HandlerRegistration::all().filter(|handler| handler.event_type == sample.name);
-    let handlers = handlers.map(|handler| (handler.accepts(sample.version), handler.decode));
-    let types = EventDecoder::all().filter(|event| event.name == sample.name);
-    let types = types.map(|event| (event.versions.contains(&sample.version), event.decode));
-    let decoders: Vec<_> = handlers.chain(types).collect();
-    let mut accepting = decoders.iter().filter(|(accepts, _)| *accepts).peekable();
-    if accepting.peek().is_none() {
-        return (!decoders.is_empty()).then(|| "no type has its version".to_owned());
-    }
-    let error = accepting.find_map(|(_, decode)| decode(sample.version, &sample.json).err())?;
-    Some(error_text::of_error(&error))
+/// Another check reports an unknown event.
+fn payload_problem(program: &Program<'_>, sample: &Sample) -> Option<String> {
+    let row = StoredPayload {
+        id: 0,
+        event_type: sample.name.clone(),
+        version: sample.version,
+        consumer: None,
+        payload: Some(sample.json.clone().into_bytes()),
+    };
+    let checked = program.check(Table::Scheduled, &row, &ConsumerList::default());
+    let (_, reason) = checked.err().filter(|_| program.knows(&sample.name))?;
+    Some(reason)
 }

@@ -154,6 +154,12 @@ pub trait Values: Syntax {
         labels: &[String],
     ) -> Result<(), BoxDynError>;
 
+    /// Whether a result of `encode` is certainly the value in a column.
+    #[doc(hidden)]
+    fn is_encoding_of(_encoded: &[u8], _row: &Self::Row, _index: usize) -> bool {
+        false
+    }
+
     /// Copies arguments.
     #[doc(hidden)]
     fn clone_arguments(arguments: &Self::Arguments) -> Self::Arguments;

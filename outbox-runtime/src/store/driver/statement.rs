@@ -27,7 +27,7 @@ statements! {
     /// The statements of the operations of [`Store`](crate::store::Store). They take the same values and return the same
     /// columns on each database.
     #[cfg_attr(
-        not(all(feature = "contracts", feature = "testing")),
+        not(feature = "testing"),
         allow(dead_code, reason = "some are for features")
     )]
     pub(in crate::store) struct Statements, include_statements;

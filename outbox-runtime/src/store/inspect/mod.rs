@@ -3,7 +3,6 @@
 pub(super) mod activity;
 pub(super) mod event_lookup;
 pub(super) mod flow;
-#[cfg(feature = "contracts")]
 pub(crate) mod payloads;
 pub(super) mod republish;
 pub(super) mod status;

@@ -43,6 +43,9 @@ pub trait Child: Sized + Send + Sync + 'static {
 /// `Id` rules out the implementation for value objects if the child is an entity. With two candidates, rustc would
 /// report this trait instead of the field that the database can't store.
 pub trait ChildRow<DB: Values, Id = <Self as Child>::Id>: Child {
+    /// Whether the database stores each field, also those of its children.
+    const __IS_STORABLE: bool = true;
+
     /// Adds the columns of an id.
     ///
     /// # Errors
@@ -87,6 +90,8 @@ impl<DB: Values, V> ChildRow<DB, ()> for V
 where
     V: ValueObject + ValueObjectRow<DB> + Send + Sync + 'static,
 {
+    const __IS_STORABLE: bool = <V as ValueObjectRow<DB>>::__IS_STORABLE;
+
     fn write_id(_: &Self::Id, _: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
         Ok(())
     }

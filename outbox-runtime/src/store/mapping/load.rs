@@ -9,10 +9,11 @@ use sqlx::error::BoxDynError;
 use super::TableMapping;
 use super::child::{Children, Collection};
 use super::erased::{AggregateKind, BoxedAggregate, IdValue, downcast_all, erase_ids};
-use super::node::{Element, RootNode};
+use super::node::{Element, Node, RootNode};
 use super::output::Output;
 use super::snapshot::{NO_POSITION, Rows, Snapshot};
 use super::sql::{Layout, Selection, lock, select};
+use super::stored_keys::KeyComparisons;
 use crate::domain::{AggregateRoot, InvalidValue};
 use crate::error::error_text::{self, Reason};
 use crate::store::{Backend, Persist, Row, RowLock, SqlResult, Stores, Values};
@@ -33,9 +34,17 @@ struct Load<'r, DB: Values> {
     snapshot: RefCell<Snapshot<DB>>,
     /// The part that is being read, for an error.
     part: Cell<usize>,
+    /// Only a check has them.
+    comparisons: Option<&'r RefCell<KeyComparisons<DB>>>,
 }
 
 impl<DB: Values> Load<'_, DB> {
+    fn compare_keys(&self, node: &dyn Node<'_, DB>, part: usize, row: &DB::Row) -> SqlResult<()> {
+        let first = self.layout.first[part];
+        self.comparisons
+            .map_or(Ok(()), |all| all.borrow_mut().add(node, part, row, first))
+    }
+
     fn keep_json(&self, stored: &mut Rows<DB>, part: usize, row: &DB::Row) {
         let columns = &self.table.table(part).columns;
         let first = self.layout.first[part] + columns.ids.len();
@@ -94,6 +103,7 @@ impl<'r, DB: Values> AggregateRows<'r, DB> {
         let mut children = Vec::with_capacity(rows.len());
         for own in rows {
             let value = E::read(&AggregateRows { load, part, own })?;
+            load.compare_keys(&E::node(&value), part, &own.row)?;
             let stored = &mut load.snapshot.borrow_mut().parts[part];
             // A value that was loaded is valid, even if its type refuses to encode it.
             let _ = stored.push(
@@ -300,6 +310,7 @@ impl<DB: Backend> LoadedRows<DB> {
             rows: &self.rows,
             snapshot: RefCell::new(Snapshot::empty(self.table)),
             part: Cell::new(0),
+            comparisons: None,
         }
     }
 
@@ -308,9 +319,19 @@ impl<DB: Backend> LoadedRows<DB> {
         &self,
         kind: &AggregateKind<DB>,
         index: usize,
+        comparisons: &RefCell<KeyComparisons<DB>>,
     ) -> Result<Box<dyn Any>, String> {
-        let (load, part, own) = (&self.begin_read(), 0, &self.rows[index]);
-        let mut error = match (kind.read)(&AggregateRows { load, part, own }) {
+        comparisons.borrow_mut().aggregate = index;
+        let (part, own) = (0, &self.rows[index]);
+        let load = &Load {
+            comparisons: Some(comparisons),
+            ..self.begin_read()
+        };
+        let read = (kind.read)(&AggregateRows { load, part, own }).and_then(|aggregate| {
+            load.compare_keys(&RootNode(&*aggregate), part, &own.row)?;
+            Ok(aggregate)
+        });
+        let mut error = match read {
             Ok(aggregate) => return Ok(aggregate),
             Err(error) => error,
         };
@@ -318,7 +339,9 @@ impl<DB: Backend> LoadedRows<DB> {
         // Other errors come from hand-written code, and can contain the value.
         let (sqlx::Error::ColumnDecode { source, .. } | sqlx::Error::Decode(source)) = &mut error
         else {
-            return Err(format!("table `{table}`: a row can't be read"));
+            return Err(format!(
+                "table `{table}`: a row can't be read, or its id can't be written"
+            ));
         };
         if let Some(invalid) = source.downcast_mut::<InvalidValue>() {
             invalid.hide_indexes();

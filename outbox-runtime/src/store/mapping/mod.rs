@@ -15,7 +15,7 @@
 //! | `erased.rs` | aggregates and ids without their types |
 //! | `output.rs` | receives the values of fields |
 //! | `load.rs` | loads aggregates with their children, in one query |
-//! | `scan.rs` | reads all aggregates of a type in pages |
+//! | `scan.rs`, `stored_keys.rs` | read all aggregates of a type in pages; find the keys that a load changes |
 //! | `snapshot.rs`, `reload.rs` | the rows as they were loaded or saved |
 //! | `facts.rs` | what the catalog says about the tables |
 //! | `conversion.rs` | the columns that would change a value |
@@ -58,6 +58,7 @@ mod similar;
 mod snapshot;
 mod sql;
 mod stored_json;
+mod stored_keys;
 mod table;
 pub(crate) mod trace;
 mod typed_id;
@@ -85,7 +86,7 @@ pub use names::{ColumnNames, ColumnRole, Variants, renamed};
 pub use node::{AsRow, Element, Node, Nodes, add_nodes};
 pub use output::Output;
 pub use problem::MappingProblem;
-pub use registration::AggregateRegistration;
+pub use registration::{AggregateRegistration, CustomAggregate};
 pub(crate) use save::Save;
 pub(crate) use scan::Scan;
 #[cfg(feature = "testing")]
@@ -93,6 +94,7 @@ pub(crate) use sql::dump::{DumpedTable, TableDump, dump_mapped, dump_plain};
 pub(super) use sql::{Syntax, select_content};
 pub(crate) use sql::{add_column, create_statements};
 pub(crate) use stored_json::JsonType;
+pub(crate) use stored_keys::KeyComparisons;
 pub use table::Table;
 pub use unique_key::UniqueKey;
 pub(crate) use unique_key::{DeclaredKey, MissedKey};

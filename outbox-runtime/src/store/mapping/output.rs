@@ -6,6 +6,7 @@ use sqlx::{Encode, Type};
 use super::comparison::Comparison;
 use super::conversion::{Affinity, ColumnRule, Conversion, WouldChange};
 use super::stored_json::StoredJson;
+use super::stored_keys::StoredKeys;
 use crate::store::{ColumnType, ColumnTypes, Values};
 
 /// The bytes of each column end with their length. This bit is set instead for a `NULL`, which has none.
@@ -38,6 +39,8 @@ pub enum Output<'a, DB: Values> {
     Bytes(&'a mut Vec<u8>),
     /// Compares them with the stored row.
     Changes(Comparison<'a>),
+    /// Compares the ids and unique keys among them with the row from which they were loaded.
+    Stored(StoredKeys<'a, DB>),
 }
 
 impl<'a, DB: Values> Output<'a, DB> {
@@ -79,6 +82,12 @@ impl<'a, DB: Values> Output<'a, DB> {
             let start = bytes.len();
             let is_null = !append_plain(bytes, value) && DB::encode(bytes, value)?.is_null();
             return end_column(bytes, start, if is_null { NULL } else { 0 });
+        }
+        if let Self::Stored(keys) = self {
+            return match keys.compare(&|bytes| DB::encode(bytes, value))? {
+                Some(mut output) => output.add_field(value, field),
+                None => Ok(()),
+            };
         }
         let cut = DB::without_nanoseconds(value);
         let (value, rule) = (cut.as_ref().unwrap_or(value), self.next_rule());
@@ -164,6 +173,10 @@ impl<'a, DB: Values> Output<'a, DB> {
             },
             Self::Changes(comparison) => {
                 comparison.add_value::<DB>(ty);
+                Ok(None)
+            }
+            Self::Stored(keys) => {
+                keys.skip();
                 Ok(None)
             }
             Self::Bytes(_) => Ok(None),

@@ -47,6 +47,10 @@ pub trait Persist<DB: Backend>: Aggregate {
     #[doc(hidden)]
     const __LOADS_MAPPED: bool = false;
 
+    /// Whether the database stores each field, also those of value objects and children. If not, a load fails to build.
+    #[doc(hidden)]
+    const __IS_STORABLE: bool = true;
+
     /// Loads the aggregates with these ids, in any order. Missing ones are left out.
     fn load<'a>(
         connection: &'a mut DB::Connection,

@@ -1,6 +1,6 @@
 use std::any::Any;
 
-use super::{Table, TableMapping};
+use super::{AggregateKind, Table, TableMapping};
 use crate::store::{Backend, ColumnType, ColumnTypes};
 
 /// An aggregate in the program. `#[aggregate]` registers it, except with `persistence = custom`.
@@ -11,7 +11,7 @@ pub struct AggregateRegistration {
     /// Returns its table.
     pub table: fn() -> &'static TableMapping,
     /// Adds the types of the columns to a [`ColumnTypes`](crate::store::ColumnTypes), if its database can
-    /// store the aggregate.
+    /// store the aggregate. It also sets the result of `kind`.
     pub column_types: fn(&mut dyn Any),
     /// The path of the Rust type.
     pub rust_type: &'static str,
@@ -48,6 +48,19 @@ impl AggregateRegistration {
             }
         }
     }
+
+    /// Its functions for `DB`; `None` if that database can't store one of its fields.
+    pub(crate) fn kind<DB: Backend>(&self) -> Option<&'static AggregateKind<DB>> {
+        let mut kind = None;
+        (self.column_types)(&mut kind);
+        kind
+    }
 }
 
 inventory::collect!(AggregateRegistration);
+
+/// The type of an aggregate with `persistence = custom`. `#[aggregate]` registers it.
+#[derive(Debug)]
+pub struct CustomAggregate(pub &'static str);
+
+inventory::collect!(CustomAggregate);

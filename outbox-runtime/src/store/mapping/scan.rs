@@ -1,6 +1,9 @@
 //! Reads all aggregates of a type in pages. One statement reads a page, so it has one snapshot.
 //!
 //! A page continues after the stored values of the last key. The Rust type of the id could refuse or change them.
+//!
+//! The number of children is known only after a page was read. So its statement has a limit, and a page that reaches
+//! the limit is read again with fewer aggregates.
 
 use super::sql::page::{count_nulls, page};
 use super::{LoadedRows, TableMapping};
@@ -10,6 +13,10 @@ use crate::store::{Backend, Row, SqlResult, StoredTable};
 const FIRST_PAGE: usize = 128;
 /// Later pages have about this many rows, including those of children.
 const ROWS_PER_PAGE: usize = 2_048;
+/// The limit of the statement, unless the page is one aggregate.
+const MAX_ROWS: usize = 8_192;
+/// The factor by which a page shrinks after it has reached the limit, and by which it grows at most.
+const STEP: usize = 16;
 
 pub(crate) struct Scan<DB: Backend> {
     table: &'static TableMapping,
@@ -53,8 +60,19 @@ impl<DB: Backend> Scan<DB> {
                 self.without_id = row.integer(0)?.unsigned_abs();
             }
         }
-        let sql = page::<DB>(table, (&key, &nullable), after.is_some(), self.size);
-        let rows = DB::fetch_mapped(connection, sql, after.unwrap_or_default()).await?;
+        let rows = loop {
+            let mut sql = page::<DB>(table, (&key, &nullable), after.is_some(), self.size);
+            let has_limit = self.size > 1 && !table.children.is_empty();
+            if has_limit {
+                sql = format!("{sql} LIMIT {MAX_ROWS}");
+            }
+            let arguments = after.as_ref().map(DB::clone_arguments).unwrap_or_default();
+            let rows = DB::fetch_mapped(connection, sql, arguments).await?;
+            if !has_limit || rows.len() < MAX_ROWS {
+                break rows;
+            }
+            self.size = self.size.div_ceil(STEP);
+        };
         let (count, loaded) = (rows.len(), LoadedRows::<DB>::new(table, rows)?);
         let size = std::mem::take(&mut self.size);
         if let Some((_, last)) = loaded.roots().nth(size - 1) {
@@ -66,7 +84,8 @@ impl<DB: Backend> Scan<DB> {
                     .map_err(sqlx::Error::Encode)?;
             }
             // With powers of two, a connection prepares few statements.
-            self.size = (ROWS_PER_PAGE * size / count).next_power_of_two();
+            let fitting = (ROWS_PER_PAGE * size / count).next_power_of_two();
+            self.size = fitting.min(STEP * size);
         }
         Ok(loaded)
     }

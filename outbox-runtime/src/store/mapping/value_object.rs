@@ -46,6 +46,10 @@ pub trait ValueObjectRow<DB: Values>: Sized {
     /// The number of columns.
     const COLUMN_COUNT: usize;
 
+    /// Whether the database stores each field.
+    #[doc(hidden)]
+    const __IS_STORABLE: bool = true;
+
     /// Binds the values of the columns. Implement this or [`write`](Self::write).
     ///
     /// # Errors
@@ -113,6 +117,7 @@ impl<V: ValueObject> ValueObject for Option<V> {
 
 impl<DB: Values, V: ValueObjectRow<DB>> ValueObjectRow<DB> for Option<V> {
     const COLUMN_COUNT: usize = V::COLUMN_COUNT;
+    const __IS_STORABLE: bool = V::__IS_STORABLE;
 
     fn write(&self, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
         if let Some(value) = self {

@@ -95,6 +95,22 @@ impl Values for MySql {
         }
     }
 
+    /// An integer can have another size than its column, and a text begins with its length.
+    fn is_encoding_of(encoded: &[u8], row: &MySqlRow, index: usize) -> bool {
+        if row
+            .try_column(index)
+            .is_ok_and(|column| is_integer(column.type_info()))
+        {
+            let stored = row.integer(index);
+            return stored.is_ok_and(|stored| stored.to_le_bytes().starts_with(encoded));
+        }
+        let (Ok(stored), mut with_length) = (row.bytes(index), Vec::new()) else {
+            return false;
+        };
+        stored == encoded
+            || <Self as Values>::encode(&mut with_length, &stored).is_ok() && with_length == encoded
+    }
+
     fn clone_arguments(arguments: &MySqlArguments) -> MySqlArguments {
         arguments.clone()
     }

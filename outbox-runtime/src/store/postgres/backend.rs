@@ -247,6 +247,11 @@ impl Values for Postgres {
         arguments.add(Encoded(&value.type_info(), Some(value.as_bytes()?)))
     }
 
+    fn is_encoding_of(encoded: &[u8], row: &PgRow, index: usize) -> bool {
+        let value = row.try_get_raw(index);
+        value.is_ok_and(|value| value.as_bytes().is_ok_and(|stored| stored == encoded))
+    }
+
     fn clone_arguments(arguments: &PgArguments) -> PgArguments {
         arguments.clone()
     }

@@ -1,12 +1,14 @@
-//! Checks that a program can load all stored aggregates of a type.
+//! Checks that a program can load and find all stored aggregates of a type.
 
 use std::any::Any;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::{Duration, Instant};
 
-use super::report::AggregateReport;
+use super::report::{AggregateReport, Section};
 use crate::domain::{Aggregate, Isolation, MessageContext};
-use crate::store::{AggregateKind, Backend, Cause, Error, Scan, Stores, classify};
+use crate::store::{AggregateKind, Backend, Cause, Error, KeyComparisons, Scan, Stores, classify};
 use crate::unit_of_work::outbox::Outbox;
 
 const CHECKING: &str = "checking stored aggregates";
@@ -17,14 +19,8 @@ const PROGRESS_INTERVAL: Duration = Duration::from_secs(5);
 type Rule<'a> = &'a mut (dyn FnMut(&dyn Any) -> Result<(), &'static str> + Send);
 
 impl<DB: Backend> Outbox<DB> {
-    /// Loads each stored aggregate of a type, and reports those that can't be loaded or that break `rule`.
-    ///
-    /// Run it with a new release before you deploy that. It needs no `App` and no outbox tables. It includes archived
-    /// aggregates, and the children that a load returns. Without a rule, pass `|_| Ok(())`.
-    ///
-    /// It only reads, in pages of about 2,000 rows, and takes no row locks. A page is one statement, so a concurrent save
-    /// causes no false result. It holds no connection while `rule` runs. It logs its progress every 5 seconds, at the
-    /// level INFO.
+    /// Checks the stored aggregates of one type, as [`check_stored`](Self::check_stored) does for all types. Use it to
+    /// repeat the check after a repair. It needs no outbox tables. Without a rule, pass `|_| Ok(())`.
     ///
     /// `context` has the tenant, as for [`begin`](Self::begin). With row-level security or schemas, the check reads the
     /// rows of that tenant, and the report names it. So call it for each tenant.
@@ -32,7 +28,7 @@ impl<DB: Backend> Outbox<DB> {
     /// ```
     /// # use outbox_runtime::prelude::*;
     /// # #[aggregate] pub struct Order { id: i64, cents: i64, root: AggregateRoot }
-    /// async fn can_deploy<DB: Stores<Order>>(outbox: &Outbox<DB>) -> Result<bool> {
+    /// async fn is_repaired<DB: Stores<Order>>(outbox: &Outbox<DB>) -> Result<bool> {
     ///     let rule = |order: &Order| if order.cents < 0 { Err("the total is negative") } else { Ok(()) };
     ///     let report = outbox.check_aggregates(MessageContext::new(), rule).await?;
     ///     println!("{report}");
@@ -56,32 +52,31 @@ impl<DB: Backend> Outbox<DB> {
         DB: Stores<A>,
     {
         let rule: Rule<'_> = &mut |any| rule(any.downcast_ref().ok_or("unexpected type")?);
-        Box::pin(self.check_any(DB::__KIND, context, rule)).await
+        let sections = vec![Box::pin(self.check_kind(DB::__KIND, context, rule)).await?];
+        Ok(AggregateReport { sections })
     }
 
-    async fn check_any(
+    pub(crate) async fn check_kind(
         &self,
         kind: &'static AggregateKind<DB>,
         context: MessageContext,
         rule: Rule<'_>,
-    ) -> Result<AggregateReport, Error> {
-        let name = kind.name;
+    ) -> Result<Section, Error> {
+        let (name, context) = (kind.name, self.complete(context)?);
         let table = kind.table().filter(|_| kind.own_load.is_none()).ok_or_else(|| {
             Error::InvalidArgument(format!(
                 "`check_aggregates` can't list {name}, because its persistence is custom; select its ids, and `get` each"
             ))
         })?;
         let isolation = self.inner.tenants.and_then(|one| one.isolation.as_ref());
-        let (mut scan, mut report) = (Scan::<DB>::new(table), AggregateReport::default());
+        let (mut scan, mut report) = (
+            Scan::<DB>::new(table),
+            Section::new(&self.subject(name, &context), "stored aggregates"),
+        );
         let mut next_log = Instant::now();
         while scan.size > 0 {
             let mut uow = self.begin(context.clone()).await?;
             let tenant = isolation.and(uow.tenant());
-            report.subject = match (tenant, isolation) {
-                (Some(tenant), _) => format!("{name}, as the tenant {tenant:?}"),
-                (_, Some(Isolation::Schemas { .. })) => format!("{name}, outside of any tenant"),
-                _ => name.to_owned(),
-            };
             let needs_all =
                 DB::CAPABILITIES.has_settings && tenant.is_none() && report.checked == 0;
             let connection = match needs_all {
@@ -106,15 +101,24 @@ impl<DB: Backend> Outbox<DB> {
             let read = async { read.await.map_err(explain) };
             let page = self.inner.unless_lost(CHECKING, read).await?;
             uow.rollback().await?;
-            for (index, row) in page.roots() {
+            let (keys, mut causes) = (RefCell::new(KeyComparisons::new(table)), BTreeMap::new());
+            for (index, _) in page.roots() {
                 let broken = |text| format!("the rule failed: {text}");
-                let check = || rule(&*page.inspect(kind, index)?).map_err(broken);
+                let check = || rule(&*page.inspect(kind, index, &keys)?).map_err(broken);
                 let checked = catch_unwind(AssertUnwindSafe(check));
                 if let Err(cause) = checked.unwrap_or_else(|_| Err(PANICS.to_owned())) {
+                    causes.insert(index, cause);
+                }
+                report.checked += 1;
+            }
+            for (index, cause) in self.compare_keys(keys.into_inner(), &context).await? {
+                causes.entry(index).or_insert(cause);
+            }
+            for (index, row) in page.roots() {
+                if let Some(cause) = causes.remove(&index) {
                     let id = catch_unwind(AssertUnwindSafe(|| (kind.read_id)(row).ok()));
                     report.add(cause, 1, id.unwrap_or(None));
                 }
-                report.checked += 1;
             }
             if scan.size > 0 && Instant::now() >= next_log {
                 next_log = Instant::now() + PROGRESS_INTERVAL;
@@ -126,5 +130,37 @@ impl<DB: Backend> Outbox<DB> {
             report.add("the id is NULL".to_owned(), scan.without_id, None);
         }
         Ok(report)
+    }
+
+    /// The type in a report, with the tenant if a check in `context` can't see all rows.
+    pub(crate) fn subject(&self, name: &str, context: &MessageContext) -> String {
+        let tenants = self.inner.tenants;
+        let tenant = tenants.and_then(|one| one.named_in(&context.headers));
+        match (tenant, tenants.and_then(|one| one.isolation.as_ref())) {
+            (Some(tenant), Some(_)) => format!("{name}, as the tenant {tenant:?}"),
+            (_, Some(Isolation::Schemas { .. })) => format!("{name}, outside of any tenant"),
+            _ => name.to_owned(),
+        }
+    }
+
+    /// The tenant in `context` selects the schema of the tables.
+    async fn compare_keys(
+        &self,
+        keys: KeyComparisons<DB>,
+        context: &MessageContext,
+    ) -> Result<Vec<(usize, String)>, Error> {
+        if keys.is_empty() {
+            return Ok(Vec::new());
+        }
+        let mut uow = self.begin(context.clone()).await?;
+        let connection = uow.access.reader(self).await?;
+        let compare = async {
+            keys.run(connection)
+                .await
+                .map_err(Error::database(CHECKING))
+        };
+        let changed = self.inner.unless_lost(CHECKING, compare).await?;
+        uow.rollback().await?;
+        Ok(changed)
     }
 }

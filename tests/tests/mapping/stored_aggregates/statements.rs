@@ -1,7 +1,44 @@
-//! What a check costs the server.
+//! What a check costs the server, and how many rows it keeps in memory.
 
-use super::{adds_up, check, create};
+use outbox_runtime::prelude::*;
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
+use tokio::runtime::Handle;
+use tokio::task::block_in_place;
+
+use super::{Claim, adds_up, check, create};
 use crate::statements::counted;
+
+on_each_database!(
+    #[ci(all)]
+    many_children_make_a_page_smaller
+);
+
+async fn many_children_make_a_page_smaller<DB: TestDatabase + Stores<Claim>>(fixture: Fixture<DB>) {
+    create(&fixture, 600).await;
+    let children = "
+        INSERT INTO damage SELECT id, n + 2, 'open', 0, NULL FROM claim, numbers WHERE id BETWEEN 200 AND 219 AND n <= 500;
+        INSERT INTO damage SELECT 400, n + 2, 'open', 0, NULL FROM numbers WHERE n <= 8200";
+    fixture.run_sql(children).await;
+    // Each page has another total. For each, this counts its aggregates and its rows.
+    let (mut pages, mut total) = (Vec::new(), 0);
+    let rule = |claim: &Claim| {
+        if std::mem::replace(&mut total, claim.cents) != claim.cents {
+            pages.push((0, 0));
+            let change = fixture.run_sql("UPDATE claim SET cents = cents + 1");
+            block_in_place(|| Handle::current().block_on(change));
+        }
+        let (aggregates, rows) = pages.last_mut().unwrap();
+        *aggregates += 1;
+        *rows += 1 + claim.damages.len();
+        Ok(())
+    };
+    let report = check(&fixture, rule).await;
+    assert_eq!((report.is_ok(), report.checked()), (true, 600));
+    let all_rows: usize = pages.iter().map(|(_, rows)| rows).sum();
+    assert_eq!(all_rows, 600 * 4 + 20 * 500 + 8_200);
+    pages.retain(|(_, rows)| *rows >= 8_192);
+    assert_eq!(pages, [(1, 8_204)]);
+}
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]

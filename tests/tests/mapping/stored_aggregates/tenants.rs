@@ -5,6 +5,7 @@ use outbox_runtime::prelude::*;
 use sqlx::postgres::PgConnectOptions;
 use sqlx::{PgPool, Postgres};
 
+use super::whole::sections;
 use super::{CLAIMS, adds_up, create};
 
 async fn check_as(outbox: &Outbox<Postgres>, tenant: Option<&str>) -> Result<String> {
@@ -64,6 +65,18 @@ async fn row_level_security_hides_no_row_unless_the_report_names_the_tenant() {
     let all = check_as(&with_tenants(&fixture.pool), None).await.unwrap();
     assert!(all.starts_with("Claim: 1 of 1000 "), "{all}");
 
+    // The default tenant does not stand for all tenants.
+    let error = restricted.check_stored().await.unwrap_err().to_string();
+    assert!(error.ends_with("or check each tenant"), "{error}");
+    let each = restricted.check_stored().tenants(["blue", "green"]);
+    assert_eq!(
+        sections(&each.rule(adds_up).await.unwrap(), "Claim"),
+        "Claim, as the tenant \"blue\": 0 of 500 stored aggregates failed the check
+Claim, as the tenant \"green\": 1 of 500 stored aggregates failed the check
+- the rule failed: wrong total
+  count: 1; first ids: 999"
+    );
+
     for table in ["claim", "damage"] {
         for outbox in [&restricted, &undeclared] {
             let error = check_as(outbox, None).await.unwrap_err().to_string();
@@ -101,4 +114,12 @@ async fn the_report_names_the_schema_that_it_covers() {
     }
     let unknown = check_as(&outbox, Some("green")).await;
     assert!(matches!(unknown, Err(Error::Database { .. })));
+
+    let unnamed = outbox.check_stored().await;
+    assert!(matches!(unnamed, Err(Error::InvalidArgument(_))));
+    let report = outbox.check_stored().tenants(["blue"]).await.unwrap();
+    assert_eq!(
+        sections(&report, "Claim"),
+        "Claim, as the tenant \"blue\": 0 of 200 stored aggregates failed the check"
+    );
 }

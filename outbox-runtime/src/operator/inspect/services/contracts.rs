@@ -1,4 +1,4 @@
-//! Checks this program against the databases, before it is deployed. `program.rs` has the rules, without I/O.
+//! Checks this program against the databases, before it is deployed. `check/payloads.rs` has the rules for payloads.
 
 mod program;
 
@@ -9,9 +9,9 @@ use futures_util::future::BoxFuture;
 use serde::Serialize;
 use sqlx::error::BoxDynError;
 
-use self::program::{Problem, Program, Table};
 use super::{Database, ServiceError, Services, UnreachableService};
 use crate::error::error_text;
+use crate::operator::check::payloads::{Problem, Program, Table};
 use crate::operator::inspect::Finding;
 use crate::service::Service;
 use crate::store::{ConsumerList, RegisteredHandler};
@@ -98,7 +98,10 @@ impl Services {
         newest: u64,
         ignored: &[String],
     ) -> Result<ContractCheck, ContractCheckError> {
-        let program = Program::new(ignored).ok_or(ContractCheckError::NoEventTypes)?;
+        let program = Program::new(ignored);
+        if program.decoders.is_empty() {
+            return Err(ContractCheckError::NoEventTypes);
+        }
         let own = self.databases.iter().find(|one| one.name == service);
         let own = own.ok_or_else(|| ContractCheckError::UnknownService(service.to_owned()))?;
         let list = read(own, |reader| reader.consumer_list()).await?;
@@ -115,8 +118,12 @@ impl Services {
         (check.stored, check.has_older) = read_table(Table::Stored, newest).await?;
         (check.parked, _) = read_table(Table::Parked, u64::MAX).await?;
         for ((table, problem), (count, id, reason)) in &scan.problems {
-            let finding = problem.finding(*table, *count, *id, reason);
-            check.findings.push(finding);
+            let (event_type, version, table) =
+                (&problem.event_type, problem.version, table.as_str());
+            let text =
+                format!("{count} {table} {event_type} v{version}, such as id {id}: {reason}");
+            let (code, remedy) = problem.code_and_remedy();
+            check.findings.push(Finding::warning(code, text, remedy));
         }
 
         let mut published = program.published(&scan.raised);

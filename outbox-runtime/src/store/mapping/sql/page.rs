@@ -2,7 +2,7 @@
 
 use super::select::with_children;
 use super::{placeholders, quoted};
-use crate::store::mapping::TableMapping;
+use crate::store::mapping::{Table, TableMapping};
 use crate::store::{RowLock, Values};
 
 /// The query for `size` aggregates with their children, including archived aggregates. Its result is that of a load.
@@ -39,6 +39,26 @@ pub(in crate::store::mapping) fn page<DB: Values>(
         true => rows,
         false => with_children::<DB>(table, &format!("FROM ({rows}) AS r"), &order, RowLock::None),
     }
+}
+
+/// The query with a column for each of `count` pairs of arguments: 1 if they are equal as values of `column`, else 0.
+///
+/// It reads no row. The union gives the first value the type and the collation of the column.
+pub(in crate::store::mapping) fn compare_pairs<DB: Values>(
+    table: &Table,
+    column: &str,
+    count: usize,
+) -> String {
+    let (table, column) = (table.quoted::<DB>(), DB::quote_name(column));
+    let empty = format!("SELECT r.{column} AS v FROM {table} AS r WHERE false");
+    let compare = |[stored, written]: &[String; 2]| {
+        format!(
+            "(SELECT count(*) FROM ({empty} UNION ALL SELECT {stored}) AS s WHERE s.v = {written})"
+        )
+    };
+    let values = placeholders(0, 2 * count);
+    let columns = Vec::from_iter(values.as_chunks().0.iter().map(compare));
+    format!("SELECT {}", columns.join(", "))
 }
 
 /// The query for the number of rows that [`page`] leaves out.

@@ -1,4 +1,4 @@
-//! Listings of the guide on checking stored aggregates.
+//! Listings of the guide on checking stored data. The check finds all aggregates of its program.
 
 use book_listings::postgres;
 use outbox_runtime::Tenants;
@@ -7,13 +7,13 @@ use sqlx::Postgres;
 
 #[value_object(rename_all = "snake_case")]
 #[derive(PartialEq)]
-pub enum Status {
+enum Status {
     Placed,
     Paid,
 }
 
 #[aggregate(table = "orders")]
-pub struct Order {
+struct Order {
     id: i64,
     status: Status,
     address: Option<String>,
@@ -42,25 +42,19 @@ async fn run(outbox: Outbox<Postgres>, subcommand: Option<&str>) -> anyhow::Resu
 }
 
 async fn check(outbox: &Outbox<Postgres>) -> anyhow::Result<()> {
-    let report = outbox
-        .check_aggregates(MessageContext::new(), Order::check_rules)
-        .await?;
+    let report = outbox.check_stored().rule(Order::check_rules).await?;
     println!("{report}");
-    anyhow::ensure!(report.is_ok(), "repair these orders before you deploy");
+    anyhow::ensure!(report.is_ok(), "repair these rows before you deploy");
     Ok(())
 }
 // ANCHOR_END: subcommand
 
 // ANCHOR: tenants
 async fn check_tenants(outbox: &Outbox<Postgres>, tenants: &[String]) -> anyhow::Result<()> {
-    let mut failed = 0;
-    for tenant in tenants {
-        let context = MessageContext::new().header("tenant", tenant);
-        let report = outbox.check_aggregates(context, Order::check_rules).await?;
-        println!("{report}");
-        failed += usize::from(!report.is_ok());
-    }
-    anyhow::ensure!(failed == 0, "{failed} tenants have invalid orders");
+    let check = outbox.check_stored().tenants(tenants);
+    let report = check.rule(Order::check_rules).await?;
+    println!("{report}");
+    anyhow::ensure!(report.is_ok(), "repair these rows before you deploy");
     Ok(())
 }
 // ANCHOR_END: tenants
@@ -76,9 +70,10 @@ const ORDERS: &str = "
 async fn the_subcommand_fails_until_the_rows_are_repaired() -> anyhow::Result<()> {
     let pool = postgres("stored", ORDERS).await;
     let outbox = Outbox::new("shop", pool.clone());
-    let report = outbox.check_aggregates(MessageContext::new(), Order::check_rules);
+    outbox.migrate().await?;
+    let report = outbox.check_stored().rule(Order::check_rules);
     let printed = format!("```text\n{}\n```", report.await?);
-    let page = include_str!("../../../src/stored-aggregates.md");
+    let page = include_str!("../../src/stored-aggregates.md");
     assert!(page.contains(&printed), "{printed}");
 
     let builder = Outbox::builder("shop", pool.clone());

@@ -90,15 +90,12 @@ impl JsonType {
     }
 
     /// The text to store for a changed value.
-    pub(super) fn merge(
-        self,
-        [stored, loaded, new]: Texts<'_>,
-        identity: Identity,
-    ) -> Box<RawValue> {
-        let cleaned = retired::remove(stored, loaded, self.reread);
-        let texts = [cleaned.as_deref().unwrap_or(stored), loaded, new];
-        let merged = Merge::new(texts, identity, self).best();
-        merged.unwrap_or_else(|| new.to_owned())
+    pub(super) fn merge(self, texts: Texts<'_>, identity: Identity) -> Box<RawValue> {
+        let [_, _, new] = texts;
+        match Merge::new(texts, identity, self).best() {
+            Some(merged) => retired::remove(&merged, new, self.reread).unwrap_or(merged),
+            None => new.to_owned(),
+        }
     }
 
     /// The text to store for a value whose JSON is unchanged, if it needs a write. Also returns whether the program has
@@ -124,9 +121,8 @@ impl JsonType {
         let current = completed.as_deref().unwrap_or(stored);
         let is_equal = is_equal(current);
         if !is_equal.unwrap_or(!is_written)
-            && retired::remove(current, loaded, self.reread).is_some()
+            && let Some(cleaned) = retired::remove(current, loaded, self.reread)
         {
-            let cleaned = self.merge([current, loaded, loaded], Identity::Same);
             return (Some(cleaned), is_equal.is_some());
         }
         (completed, false)

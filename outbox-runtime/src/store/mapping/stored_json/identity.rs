@@ -58,10 +58,16 @@ fn is_replaced(loaded: &Entries<'_>, new: &Entries<'_>, variants: &Variants<'_>)
         let now: HashSet<_> = now.collect();
         telling(former).any(|value| now.contains(value))
     };
-    let scalars = loaded.0.iter().filter(|(_, value)| {
-        !value.get().starts_with(['{', '[']) && telling(value).next().is_some()
-    });
-    if scalars.filter(|entry| !is_left(entry)).count() < 2 {
+    // A value that was only cleared does not count.
+    let has_other_value = |entry: &&(String, &RawValue)| {
+        let (key, former) = entry;
+        let now = in_new.get(&**key).map(|now| now.get().as_bytes());
+        !former.get().starts_with(['{', '['])
+            && telling(former).next().is_some()
+            && now.is_some_and(|now| values(now).next().is_some())
+            && !is_left(entry)
+    };
+    if loaded.0.iter().filter(has_other_value).count() < 2 {
         return false;
     }
     // serde writes the tag of an enum first. All objects of a variant share it.

@@ -23,7 +23,7 @@ pub(super) fn remove(
     reread: Reread,
 ) -> Option<Box<RawValue>> {
     let mut groups = BTreeMap::new();
-    find_unwritten(stored, loaded, Place::default(), &mut groups);
+    find_unwritten(stored, loaded, 0, &mut groups);
     if groups.is_empty() {
         return None;
     }
@@ -33,7 +33,10 @@ pub(super) fn remove(
         reread,
     };
     let retired = trials.retired(&Vec::from_iter(groups.into_values()));
-    (!retired.is_empty()).then(|| RawValue::from_string(trials.stored_without(&retired)).ok())?
+    let cleaned = (!retired.is_empty()).then(|| trials.stored_without(&retired))?;
+    let cleaned = RawValue::from_string(cleaned).ok()?;
+    // Each of two keys can seem needless beside the other.
+    trials.is_same(cleaned.get()).then_some(cleaned)
 }
 
 /// A stored key that the loaded text lacks.
@@ -44,50 +47,40 @@ struct Unwritten<'a> {
     value: &'a RawValue,
     /// Its object, a part of the loaded text.
     object: &'a RawValue,
-    place: Place,
 }
 
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-struct Place {
-    depth: usize,
-    is_in_list: bool,
-}
-
-/// Keys with the same place, name and written neighbours. They share their trials, so a long list needs only a few.
-type Groups<'a> = BTreeMap<(Place, String, Vec<String>), Vec<Unwritten<'a>>>;
+/// Keys with the same depth, name and written neighbours. They share their trials, so a long list needs only a few.
+type Groups<'a> = BTreeMap<(usize, String, Vec<String>), Vec<Unwritten<'a>>>;
 
 fn find_unwritten<'a>(
     stored: &'a RawValue,
     loaded: &'a RawValue,
-    mut place: Place,
+    depth: usize,
     groups: &mut Groups<'a>,
 ) {
     if stored.get() == loaded.get() || !stored.get().contains('{') {
         return;
     }
-    place.depth += 1;
     if let Some((stored, loaded)) = elements(stored).zip(elements(loaded)) {
-        place.is_in_list = true;
         let mut matches = match_loaded(&stored, &loaded);
         matches.link_equal(|_| (), |_| ());
         for (from, to) in matches.pairs() {
-            find_unwritten(stored[from], loaded[to], place, groups);
+            find_unwritten(stored[from], loaded[to], depth + 1, groups);
         }
     } else if let Some((entries, written)) = Entries::of(stored).zip(Entries::of(loaded)) {
         let by_key = written.by_key();
         for (key, value) in entries.0 {
             match by_key.get(&*key) {
-                Some(loaded) => find_unwritten(value, loaded, place, groups),
+                Some(loaded) => find_unwritten(value, loaded, depth + 1, groups),
                 // `skip_serializing_if` usually omits these, and they have nothing that could be applied twice.
                 None if matches!(value.get(), "null" | "[]" | "{}") => {}
                 None => {
                     let neighbours = written.0.iter().map(|(key, _)| key.clone()).collect();
-                    let group = groups.entry((place, key.clone(), neighbours));
+                    let group = groups.entry((depth, key.clone(), neighbours));
                     group.or_default().push(Unwritten {
                         key,
                         value,
                         object: loaded,
-                        place,
                     });
                 }
             }
@@ -125,21 +118,18 @@ impl<'a> Trials<'a> {
     }
 
     fn reads_any(&self, keys: &[Unwritten<'_>]) -> bool {
-        !self.is_same(self.loaded_with(keys, true))
+        !self.is_same(&self.loaded_with(keys, true))
     }
 
-    /// Whether the type writes the value under another key, as with an alias. An unchanged element of a list keeps its
-    /// stored text, so it needs such a key even if the written one has precedence.
+    /// Whether the type writes the value under another key, as with an alias. An untouched value keeps its stored
+    /// text, so it needs such a key even if the written one has precedence.
     fn is_written_elsewhere(&self, keys: &[Unwritten<'_>]) -> bool {
-        !self.is_same(self.loaded_with(keys, false))
-            || keys.iter().any(|one| one.place.is_in_list)
-                && !self.is_same(self.stored_without(keys))
-                && self.is_same(self.stored.to_string())
+        !self.is_same(&self.loaded_with(keys, false)) || !self.is_same(&self.stored_without(keys))
     }
 
     /// Whether the type turns a text into the loaded one.
-    fn is_same(&self, json: String) -> bool {
-        gives(self.reread, &json, self.loaded.get())
+    fn is_same(&self, json: &str) -> bool {
+        gives(self.reread, json, self.loaded.get())
     }
 
     /// Adds each key to the end of its object, and with `twice` again with an invalid value.

@@ -166,7 +166,7 @@ fn a_default_that_differs_each_time_hides_no_retired_key() {
 }
 
 #[test]
-fn an_unchanged_element_keeps_the_old_key_of_a_written_field() {
+fn an_unchanged_value_keeps_the_old_key_of_a_written_field() {
     #[derive(Deserialize)]
     struct Stored {
         cents: Option<i64>,
@@ -184,7 +184,9 @@ fn an_unchanged_element_keeps_the_old_key_of_a_written_field() {
         }
     }
     let price = r#"{"amount":5,"note":1}"#;
-    assert_eq!(save::<Price>(price, |_| {}), r#"{"cents":5,"note":1}"#);
+    assert_eq!(save::<Price>(price, |_| {}), price);
+    let changed = save::<Price>(price, |price| price.cents = Some(6));
+    assert_eq!(changed, r#"{"cents":6,"note":1}"#);
     let list = format!("[{price}]");
     assert_eq!(save::<Vec<Price>>(&list, |_| {}), list);
 }

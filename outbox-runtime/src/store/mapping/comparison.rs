@@ -198,12 +198,22 @@ pub(super) fn compare_children<DB: Values>(
         has_changed |= table.compare_kept(&mut all[part]);
         let has_json = |row: usize| !table.old.rows[row].json.is_empty();
         if must_not_change || all[part].removed().any(has_json) {
-            let successors = table.successors(&all[part]);
+            let successors = table.successors(&all[part], &all[child.owner]);
             has_changed |= table.compare_inserted(&all[part], &successors);
             has_changed |= table.is_rearranged(&successors, &all[child.owner]);
         }
     }
     has_changed
+}
+
+/// Each column of a row, with the row's owner and its own index.
+fn parts((owner, fields): (Option<usize>, Option<&[u8]>)) -> Vec<(Option<usize>, usize, &[u8])> {
+    let columns = split_columns(fields.unwrap_or_default()).into_iter();
+    Vec::from_iter(
+        columns
+            .enumerate()
+            .map(|(index, column)| (owner, index, column)),
+    )
 }
 
 /// The rows of one table of children.
@@ -280,20 +290,23 @@ impl<DB: Values> Table<'_, '_, DB> {
         has_changed
     }
 
-    /// Also links each deleted row to the inserted one that takes its place, as for a changed value.
-    fn successors(&self, matches: &Matches) -> Matches {
-        fn columns<DB: Values>(rows: &Rows<DB>, row: usize) -> Vec<(usize, &[u8])> {
-            let columns = split_columns(rows.fields(row).unwrap_or_default());
-            columns.into_iter().enumerate().collect()
-        }
+    /// Also links each deleted row to the inserted one that takes its place: a moved entity, or a changed value of the same
+    /// owner.
+    fn successors(&self, matches: &Matches, owners: &Matches) -> Matches {
         let (old, new, mut successors) = (self.old, &*self.new, matches.clone());
-        successors.link_equal(
-            |from| (old.id(from), old.fields(from)),
-            |to| (new.id(to), new.fields(to)),
-        );
-        if !self.facts.mapping.child(self.part).has_ids() {
-            successors.link_similar(|from| columns(old, from), |to| columns(new, to));
-            successors.link_rest();
+        if self.facts.mapping.child(self.part).has_ids() {
+            successors.link_equal(
+                |from| (old.id(from), old.fields(from)),
+                |to| (new.id(to), new.fields(to)),
+            );
+            return successors;
+        }
+        let before = |from: usize| (Some(old.rows[from].owner), old.fields(from));
+        let after = |to: usize| (owners.old_of[new.rows[to].owner], new.fields(to));
+        successors.link_equal(before, after);
+        successors.link_similar(|from| parts(before(from)), |to| parts(after(to)));
+        if successors.removed().count() == successors.added().count() {
+            successors.link_equal(|from| before(from).0, |to| after(to).0);
         }
         successors
     }

@@ -58,7 +58,9 @@ use self::output::expand;
 /// | `transparent` | For an enum whose variants each wrap one event, instead of the keys above. The enum can be raised and handled, but only the event inside is stored. | off: an enum is one event |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///
-/// The attribute derives serde's `Serialize` and `Deserialize`, unless you derive them. `#[serde(...)]` works as usual.
+/// The attribute derives serde's `Serialize` and `Deserialize`, unless you derive them. `#[serde(...)]` works as usual,
+/// but a field with `skip`, `skip_serializing` or `skip_deserializing` must have the type `outbox_runtime::Skipped<T>`,
+/// because handlers don't get its value.
 ///
 /// # Older versions
 /// To change the fields, keep the old type, write a new type with the next version, and implement
@@ -445,8 +447,8 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///
 /// The attribute derives `Serialize` and `Deserialize` with `deny_unknown_fields`, so an older release never drops a
-/// newer field. Add `#[serde(deny_unknown_fields)]` to nested types yourself. `#[serde(flatten)]` and `#[serde(skip)]`
-/// are errors.
+/// newer field. Add `#[serde(deny_unknown_fields)]` to nested types yourself. `#[serde(flatten)]` is an error.
+/// So is `#[serde(skip)]`, unless the field's type is `outbox_runtime::Skipped<T>`.
 ///
 /// # The `impl`
 ///

@@ -205,6 +205,23 @@ fn invalid_rust_is_returned_with_an_error() {
 }
 
 #[test]
+fn an_event_has_a_skipped_field_only_on_purpose() {
+    for key in [
+        quote!(skip),
+        quote!(skip_serializing),
+        quote!(skip_deserializing),
+    ] {
+        let is_refused = |ty: TokenStream| {
+            let item = quote! { struct Sent { #[serde(default, #key)] pdf: #ty } };
+            let text = domain_event(quote!(version = 1), item).to_string();
+            text.contains(&format!("`{key}` loses the field's value"))
+        };
+        assert!(is_refused(quote!(String)));
+        assert!(!is_refused(quote!(Skipped<String>)) && !is_refused(quote!(PhantomData<u8>)));
+    }
+}
+
+#[test]
 fn the_event_name_of_timeouts_is_reserved() {
     let item = quote! { struct Late { id: i64 } };
     let text = domain_event(quote!(version = 1, name = "@timeout"), item).to_string();

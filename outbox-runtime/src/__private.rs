@@ -47,8 +47,9 @@ pub use sqlx;
 pub use crate::app::checks::unreachable::{EventsInVariants, StandaloneEvent, TransparentEnum};
 pub use crate::app::checks::unused::{DeclaredCall, DeclaredSaga};
 pub use crate::domain::{
-    Aggregate, AggregateRoot, AnyEvent, DecodeError, DomainEvent, Envelope, EventSet, InvalidValue,
-    KeyError, KeyWriter, KeyedEvent, Message, Metadata, Raises, shard_of, write_composite_id,
+    Aggregate, AggregateRoot, AnyEvent, CopyComparison, DecodeError, DomainEvent, Envelope,
+    EventSet, InvalidValue, KeyError, KeyWriter, KeyedEvent, Message, Metadata, Raises, shard_of,
+    write_composite_id,
 };
 #[cfg(feature = "event-versions")]
 pub use crate::domain::{Describe, EventVersion, SchemaOf};

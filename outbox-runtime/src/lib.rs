@@ -92,7 +92,7 @@ pub use clock::Clock;
 pub use domain::{
     Aggregate, AggregateRef, AggregateRoot, ContextError, DecodeError, DomainEvent, EncodeError,
     Envelope, EventSet, ForwardError, InvalidValue, KeyWriter, Message, MessageContext, MessageId,
-    Metadata, Raises, Tenants,
+    Metadata, Raises, Skipped, Tenants,
 };
 pub use error::{options_error::OptionsError, problem::Problem};
 pub use handler::{Answer, Call, CallError, Classify, FailureKind, HandlerError, Lookup, State};

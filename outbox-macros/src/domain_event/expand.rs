@@ -5,7 +5,7 @@ use quote::{ToTokens, quote, quote_spanned};
 use syn::spanned::Spanned;
 use syn::{Item, LitStr, Type};
 
-use crate::item::{error_span, serde_defaults, unraw};
+use crate::item::{compare_fields, error_span, serde_defaults, unraw};
 use crate::output::{describe, option, register};
 use crate::runtime_path::RuntimePath;
 use crate::template::{access, fill, member, refuse_offsets};
@@ -28,6 +28,12 @@ pub(super) fn expand(event: &Event, item: &Item, runtime: &RuntimePath) -> Token
         .upcast_from
         .as_ref()
         .map(|old| assertions(event, old, runtime));
+    let comparison = match event.has_custom_serde {
+        true => quote!(
+            const __HAS_CUSTOM_SERDE: ::core::primitive::bool = true;
+        ),
+        false => compare_fields(item, runtime),
+    };
     let registration = registration(event, runtime);
     let in_variants = stored_enum::register_fields(item, name, runtime);
     let standalone = event
@@ -50,6 +56,7 @@ pub(super) fn expand(event: &Event, item: &Item, runtime: &RuntimePath) -> Token
             const VERSION: ::core::primitive::u32 = #version;
             #upcast
             #business_key
+            #comparison
         }
         #offsets
         #assertions

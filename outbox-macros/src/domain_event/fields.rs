@@ -4,7 +4,7 @@ use syn::{Attribute, Field, Item, Type, parse_quote};
 
 use crate::diagnostics::Diagnostics;
 use crate::item::function::text;
-use crate::item::strip_fields;
+use crate::item::{reject_skipped, strip_fields};
 
 /// Also changes the fields, so that rustc does not report them again. `derives_serde` is whether the attribute adds
 /// both derives.
@@ -26,6 +26,7 @@ pub(super) fn check(item: &mut Item, derives_serde: bool, diagnostics: &Diagnost
         _ => return,
     };
     for field in fields {
+        reject_skipped(field, diagnostics);
         for attribute in &field.attrs {
             if attribute.path().is_ident("domain_event") {
                 diagnostics.error(

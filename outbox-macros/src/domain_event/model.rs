@@ -17,6 +17,7 @@ pub(super) struct Event {
     pub(super) fields: Vec<String>,
     pub(super) is_unique_across_tenants: bool,
     pub(super) is_standalone: bool,
+    pub(super) has_custom_serde: bool,
     pub(super) upcast_from: Option<Type>,
 }
 

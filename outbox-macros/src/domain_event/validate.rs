@@ -65,6 +65,7 @@ pub(super) fn validate(
         fields: shape.common_fields(),
         is_unique_across_tenants: attribute.is_unique_across_tenants,
         is_standalone: attribute.is_standalone,
+        has_custom_serde: attribute.custom_serde,
         upcast_from: attribute.upcast_from.clone(),
     })
 }

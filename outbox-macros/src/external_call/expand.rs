@@ -8,7 +8,7 @@ use syn::spanned::Spanned;
 use syn::{ExprPath, Type};
 
 use crate::item::function::text;
-use crate::item::{error_span, unraw};
+use crate::item::{error_span, probe, unraw};
 use crate::output::{describe, option, register, required_states, state_argument};
 use crate::runtime_path::RuntimePath;
 
@@ -118,6 +118,7 @@ fn request(
     result: impl FnOnce(TokenStream) -> TokenStream,
 ) -> TokenStream {
     let ExternalCall { event, states, .. } = call;
+    let equality = probe(&call.answer, &quote!(equality()), runtime);
     let states = states
         .iter()
         .map(|state| state_argument(state, &quote!(__given), runtime));
@@ -130,7 +131,7 @@ fn request(
         |__message, __call, __given| #runtime::Box::pin(async move {
             let __event = #runtime::open(__message, |__one| <#event as #runtime::DomainEvent>::decode(__one.metadata.schema_version, &__one.payload))?.event;
             let __result = #result;
-            __CODEC.encode(__result)
+            __CODEC.encode(__result, #equality)
         })
     }
 }

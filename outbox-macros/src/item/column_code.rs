@@ -203,7 +203,7 @@ pub(crate) fn is_option(ty: &Type, runtime: &RuntimePath) -> TokenStream {
 }
 
 /// An item of the type's `Probe`.
-fn probe(ty: &impl ToTokens, item: &TokenStream, runtime: &RuntimePath) -> TokenStream {
+pub(crate) fn probe(ty: &impl ToTokens, item: &TokenStream, runtime: &RuntimePath) -> TokenStream {
     quote!({
         #[allow(unused_imports)]
         use #runtime::ProbeDefaults as _;

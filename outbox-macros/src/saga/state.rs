@@ -8,8 +8,8 @@ use syn::{Attribute, Fields, Ident, Item, ItemStruct, Type, parse_quote};
 use crate::diagnostics::Diagnostics;
 use crate::item::function::text;
 use crate::item::{
-    SerdeDerives, check_upcast, error_span, head, kind, lists, reject_generics, serde_defaults,
-    unraw,
+    SerdeDerives, check_upcast, compare_fields, error_span, head, kind, lists, reject_generics,
+    reject_skipped, serde_defaults, unraw,
 };
 use crate::output;
 use crate::runtime_path::RuntimePath;
@@ -68,14 +68,13 @@ fn validate(item: &Item, attribute: &StateAttribute, diagnostics: &Diagnostics) 
         .iter()
         .flat_map(|field| serde_keys(&field.attrs));
     for key in serde_keys(&item.attrs).chain(of_fields) {
-        let problem = match key.to_string().as_str() {
-            "flatten" | "tag" => "is not supported, because a saga rejects unknown fields",
-            "skip" | "skip_serializing" | "skip_deserializing" => {
-                "loses the field after each step of the saga"
-            }
-            _ => continue,
-        };
-        diagnostics.error(&key, format!("`{key}` {problem}; remove it"));
+        if key == "flatten" || key == "tag" {
+            let problem = "is not supported, because a saga rejects unknown fields";
+            diagnostics.error(&key, format!("`{key}` {problem}; remove it"));
+        }
+    }
+    for field in &item.fields {
+        reject_skipped(field, diagnostics);
     }
     Some(item.ident.clone())
 }
@@ -166,6 +165,7 @@ fn expand(ident: &Ident, item: &Item, attribute: &StateAttribute) -> TokenStream
     let offset =
         (!attribute.allows_offset).then(|| refuse_offset_in_id(&checked_id, id.span(), runtime));
     let declaration = declaration(ident, item, attribute);
+    let comparison = compare_fields(item, runtime);
     quote! {
         #[automatically_derived]
         impl #runtime::SagaState for #ident {
@@ -177,6 +177,7 @@ fn expand(ident: &Ident, item: &Item, attribute: &StateAttribute) -> TokenStream
                 &[#(#runtime::DeclaredEvent::<#events>::NAME),*]
             };
             #upcast
+            #comparison
         }
         #offset
         #assertion

@@ -1,8 +1,10 @@
+use std::any::type_name;
+
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use sqlx::error::BoxDynError;
 
-use crate::domain::InvalidValue;
+use crate::domain::{CopyComparison, Equality, InvalidValue};
 use crate::handler::{
     Answer, CallError, CallRegistration, HandlerError, Lookup, Refusal, RequestError, RequestResult,
 };
@@ -41,9 +43,10 @@ pub trait StorableAnswer: Sized {
 #[diagnostic::do_not_recommend]
 impl<T: Serialize + DeserializeOwned> StorableAnswer for T {
     const CODEC: AnswerCodec<Self> = AnswerCodec {
-        encode: |answer| {
+        encode: |answer, equality| {
             let json = serde_json::to_string(answer)?;
-            storable::check("the answer", std::any::type_name::<T>(), answer, &json)?;
+            let compare = |answer: &T, copy: &T| CopyComparison::of(answer, copy, equality);
+            storable::check("the answer", type_name::<T>(), answer, &json, &compare)?;
             Ok(json)
         },
         decode: InvalidValue::read_json,
@@ -54,7 +57,7 @@ impl<T: Serialize + DeserializeOwned> StorableAnswer for T {
 
 /// Converts answers to JSON and back. It has no bounds, so that rustc reports an unsuitable type once.
 pub struct AnswerCodec<T> {
-    encode: fn(&T) -> Result<String, BoxDynError>,
+    encode: fn(&T, Equality<T>) -> Result<String, BoxDynError>,
     decode: fn(&str) -> Result<T, InvalidValue>,
     /// Finds the fields of the answer.
     #[cfg(feature = "event-versions")]
@@ -67,14 +70,18 @@ impl<T> AnswerCodec<T> {
         result.map(Lookup::Found)
     }
 
-    /// Encodes the result of a request. An answer that can't be decoded again is refused.
-    pub fn encode(&self, result: Result<Lookup<T>, CallError>) -> RequestResult {
+    /// Encodes the result of a request. An answer that would not be decoded as the same value is refused.
+    pub fn encode(
+        &self,
+        result: Result<Lookup<T>, CallError>,
+        equality: Equality<T>,
+    ) -> RequestResult {
         let answer = match result.map_err(RequestError::Failed)? {
             Lookup::Found(answer) => answer,
             Lookup::NotFound => return Ok(Lookup::NotFound),
             Lookup::Failed => return Ok(Lookup::Failed),
         };
-        let json = (self.encode)(&answer).map_err(RequestError::InvalidAnswer)?;
+        let json = (self.encode)(&answer, equality).map_err(RequestError::InvalidAnswer)?;
         Ok(Lookup::Found(json))
     }
 

@@ -8,7 +8,7 @@ use sqlx::error::{BoxDynError, UnexpectedNullError};
 use sqlx::{Column, Database, Decode, Encode, Row, Type, TypeInfo};
 use time::{OffsetDateTime, UtcOffset};
 
-use crate::domain::InvalidValue;
+use crate::domain::{CopyComparison, Equality, InvalidValue};
 use crate::store::commit::storable::{self, UnstorableValue};
 use crate::store::{
     AggregateRows, Child, Children, ColumnTypes, Element, JsonType, Node, Output, Row as _,
@@ -44,7 +44,11 @@ pub trait JsonValue: Sized {
     ///
     /// # Errors
     /// The error of serde, or [`UnstorableValue`].
-    fn to_json(&self, field: &'static str) -> Result<Box<RawValue>, BoxDynError>;
+    fn to_json(
+        &self,
+        field: &'static str,
+        equality: Equality<Self>,
+    ) -> Result<Box<RawValue>, BoxDynError>;
 
     /// Writes the value as JSON without checking it, to compare it.
     ///
@@ -64,9 +68,14 @@ pub trait JsonValue: Sized {
 
 #[diagnostic::do_not_recommend]
 impl<T: Serialize + DeserializeOwned> JsonValue for T {
-    fn to_json(&self, field: &'static str) -> Result<Box<RawValue>, BoxDynError> {
+    fn to_json(
+        &self,
+        field: &'static str,
+        equality: Equality<Self>,
+    ) -> Result<Box<RawValue>, BoxDynError> {
         let json = serde_json::value::to_raw_value(self)?;
-        storable::check("the field", field, self, json.get())?;
+        let compare = |value: &T, copy: &T| CopyComparison::of(value, copy, equality);
+        storable::check("the field", field, self, json.get(), &compare)?;
         Ok(json)
     }
 
@@ -91,22 +100,24 @@ pub fn add_json<DB: Values, T: JsonValue>(
     output: &mut Output<'_, DB>,
     value: &T,
     field: &'static str,
-    equality: Option<fn(&T, &T) -> bool>,
+    equality: Equality<T>,
 ) -> Result<(), BoxDynError> {
     let stored = output.stored_json();
+    let is_equal = |json: &RawValue| Some(equality?(&T::from_json(json).ok()?, value));
     match output {
-        Output::Changes(comparison) => {
-            let is_equal = |json: &RawValue| Some(equality?(&T::from_json(json).ok()?, value));
-            comparison.add_json(T::json_type(), &is_equal);
-        }
+        Output::Changes(comparison) => comparison.add_json(T::json_type(), &is_equal),
         Output::Stored(keys) => keys.skip(),
         Output::Bytes(_) => output.compare_json(&value.to_unchecked_json()?)?,
         _ => {
-            // Also checks a column that counts as unchanged, because NaN and `None` have the same JSON.
-            let json = value.to_json(field)?;
+            let merged = stored.and_then(|stored| stored.text());
+            // Also checks a column that counts as unchanged, because its JSON does not show a skipped part or NaN.
+            let json = match value.to_json(field, equality) {
+                // The column keeps a key that the type only reads.
+                Err(_) if merged.and_then(is_equal) == Some(true) => value.to_json(field, None)?,
+                result => result?,
+            };
             output.check_json(json.get(), field)?;
             if let Some(arguments) = output.next_argument(&|| DB::json_type().written)? {
-                let merged = stored.and_then(|stored| stored.text());
                 DB::add_json(arguments, merged.map_or(json, RawValue::to_owned))?;
             }
         }

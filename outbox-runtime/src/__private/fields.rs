@@ -8,11 +8,13 @@ mod some_databases;
 
 use std::marker::PhantomData;
 
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use sqlx::error::BoxDynError;
 
 use super::columns::{ColumnValue, Columns, JsonValue, add_value};
 use super::str_eq;
-use crate::domain::Aggregate;
+use crate::domain::{Aggregate, CopyComparison};
 use crate::store::{Child, Children, ColumnTypes, Output, ValueObject, Values};
 
 /// Lets generated code find out what a type implements.
@@ -40,6 +42,10 @@ pub trait ProbeDefaults {
     fn equality<T>() -> Option<fn(&T, &T) -> bool> {
         None
     }
+
+    fn compare_with_copy<T>(_value: &T, _copy: &T) -> CopyComparison {
+        CopyComparison::Unknown
+    }
 }
 
 impl<T: ?Sized> ProbeDefaults for Probe<T> {}
@@ -53,6 +59,13 @@ impl<T: PartialEq> Probe<T> {
     /// The comparison of the type.
     pub fn equality() -> Option<fn(&T, &T) -> bool> {
         Some(T::eq)
+    }
+}
+
+impl<T: PartialEq + Serialize + DeserializeOwned> Probe<T> {
+    /// Compares a value with its deserialized copy.
+    pub fn compare_with_copy(value: &T, copy: &T) -> CopyComparison {
+        CopyComparison::of(value, copy, Some(T::eq))
     }
 }
 

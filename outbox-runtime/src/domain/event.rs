@@ -5,7 +5,7 @@ use serde::de::DeserializeOwned;
 
 use super::invalid_value::InvalidValue;
 use super::key::KeyError;
-use super::round_trip::{Loss, Read};
+use super::round_trip::{CopyComparison, Loss};
 
 /// A fact about the domain that other parts of the system can react to. `#[domain_event]` implements it.
 ///
@@ -47,6 +47,10 @@ pub trait DomainEvent: Serialize + DeserializeOwned + Send + Sync + 'static {
     #[doc(hidden)]
     const KEY_LITERALS: &'static [&'static str] = &[];
 
+    /// Whether it has `serde = custom`. Its `Deserialize` can then be a stub, unless the program handles the event.
+    #[doc(hidden)]
+    const __HAS_CUSTOM_SERDE: bool = false;
+
     /// The business key: an event with the same key can't be stored twice. Default: none.
     ///
     /// # Errors
@@ -81,6 +85,12 @@ pub trait DomainEvent: Serialize + DeserializeOwned + Send + Sync + 'static {
             return Err(DecodeError::unreadable::<Self>(schema_version));
         }
         DecodeError::read_json::<Self>(payload)
+    }
+
+    /// Compares each field with that of the deserialized copy.
+    #[doc(hidden)]
+    fn __compare(&self, _copy: &Self) -> CopyComparison {
+        CopyComparison::Unknown
     }
 
     /// The type that `upcast_from` names.
@@ -236,9 +246,9 @@ pub trait AnyEvent: Send + Sync {
     /// # Errors
     /// [`EncodeError`] if serde can't serialize it.
     fn encode(&self) -> Result<String, EncodeError>;
-    /// Checks the event and its payload. Without `deserialize`, it checks only the numbers.
+    /// Checks the event and its payload. `is_handled` returns whether this program reads it.
     #[doc(hidden)]
-    fn find_loss(&self, _payload: &str, _deserialize: bool) -> Option<Loss> {
+    fn find_loss(&self, _payload: &str, _is_handled: &dyn Fn() -> bool) -> Option<Loss> {
         None
     }
     /// The event as `Any`, for a downcast.
@@ -262,12 +272,14 @@ impl<E: DomainEvent> AnyEvent for E {
         DomainEvent::encode(self)
     }
 
-    fn find_loss(&self, payload: &str, deserialize: bool) -> Option<Loss> {
-        let read: Read<E> = |payload| match E::decode(E::VERSION, payload) {
-            Ok(event) => Ok(event),
-            Err(error) => Err(error.into_reason()),
-        };
-        Loss::find(self, payload, if deserialize { Some(read) } else { None })
+    fn find_loss(&self, payload: &str, is_handled: &dyn Fn() -> bool) -> Option<Loss> {
+        if E::__HAS_CUSTOM_SERDE && !is_handled() {
+            return Loss::find_in_numbers(self, payload);
+        }
+        let read = |payload: &str| E::decode(E::VERSION, payload).map_err(DecodeError::into_reason);
+        // Other services can read deeper JSON, up to the limit of `EventLimits`.
+        Loss::find(self, payload, read, &E::__compare)
+            .filter(|loss| !matches!(loss, Loss::TooDeep(_)) || is_handled())
     }
 
     fn as_any(&self) -> &dyn Any {

@@ -18,6 +18,7 @@ mod key_lookup;
 mod republished;
 mod round_trip;
 mod shard;
+mod skipped;
 mod tenants;
 mod tick;
 mod trace;
@@ -45,13 +46,14 @@ pub(crate) use key_lookup::KeyLookup;
 pub(crate) use republished::{
     REPEATED_EFFECTS, REPUBLISH_RUN, REPUBLISHED_FOR, REPUBLISHED_GROUP, REPUBLISHED_MISSED,
 };
-pub(crate) use round_trip::Loss;
-pub(crate) use round_trip::Read;
+pub use round_trip::CopyComparison;
+pub(crate) use round_trip::{Equality, Loss};
 pub(crate) use shard::fnv1a;
 #[cfg(feature = "cloud-events")]
 pub(crate) use shard::part_of;
 pub use shard::shard_of;
 pub(crate) use shard::{SHARDS, Shard};
+pub use skipped::Skipped;
 pub(crate) use tenants::{Isolation, KeyScope};
 pub use tenants::{KeyedEvent, Tenants};
 pub(crate) use tick::{SCHEDULE_HEADER, SCHEDULE_TYPE, TICK_DAY_HEADER, tick_id};

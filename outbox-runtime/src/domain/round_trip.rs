@@ -1,6 +1,7 @@
 //! Finds out whether a value survives a round trip through JSON. The module `storable` decides what follows.
 //!
-//! Types need no `PartialEq`: two values are equal if they make the same calls to a serializer (`walk.rs`).
+//! A value and its copy must make the same calls to a serializer (`walk.rs`). If the type has `PartialEq`, that also finds
+//! the fields that serde skips (`comparison.rs`).
 
 use std::cell::RefCell;
 use std::collections::HashSet;
@@ -9,9 +10,13 @@ use std::{fmt, mem};
 
 use serde::Serialize;
 
+pub use self::comparison::CopyComparison;
+pub(crate) use self::comparison::Equality;
 use self::path::Path;
-use self::walk::{Finding, Walk};
+use self::walk::{Detail, Finding, Walk};
 
+mod comparison;
+mod cut_times;
 mod path;
 #[cfg(test)]
 mod tests;
@@ -21,10 +26,10 @@ mod walk;
 const MAX_SUSPECTS: usize = 4;
 
 /// Deserializes JSON. The error must not contain a value.
-pub(crate) type Read<T> = fn(&str) -> Result<T, String>;
+type Read<T> = fn(&str) -> Result<T, String>;
 
-/// Returns the deserialized copy of a value, and whether both are the same variant.
-type ReadCopy<'a> = &'a dyn Fn() -> Result<(Box<dyn Walk + 'a>, bool), String>;
+/// Returns the deserialized copy of a value and their comparison.
+type ReadCopy<'a> = &'a dyn Fn() -> Result<(Box<dyn Walk + 'a>, CopyComparison), String>;
 
 /// What a round trip through JSON does to a value. It contains paths of fields, and never a value.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -33,6 +38,8 @@ pub enum Loss {
     NotFinite(String),
     /// The JSON can't be deserialized, for this reason.
     Unreadable(String),
+    /// The part at this path is nested deeper than serde_json reads.
+    TooDeep(String),
     /// The type's `Deserialize` panics.
     Panic,
     /// The column would round or convert the value, as this text says.
@@ -50,31 +57,45 @@ impl fmt::Display for Loss {
             ),
             Self::Unreadable(reason) => write!(f, "it can't be deserialized: {reason}"),
             Self::InColumn(reason) => f.write_str(reason),
+            Self::TooDeep(path) => write!(
+                f,
+                "{path} is nested more than 127 levels deep; store it as a string"
+            ),
             Self::Panic => f.write_str("its `Deserialize` panics; return a value or an error"),
             Self::Changed(path) => write!(
                 f,
-                "{path} differs after deserializing; check for `untagged` variants that overlap, nested options and \
-                 skipped fields"
+                "{path} differs after deserializing; check for skipped fields, nested options and `untagged` variants \
+                 that overlap; if a field is skipped on purpose, wrap its type in `outbox_runtime::Skipped`"
             ),
         }
     }
 }
 
 impl Loss {
-    /// Checks a value and its JSON. Without `read`, it checks only the numbers.
-    pub(crate) fn find<T: Serialize>(value: &T, json: &str, read: Option<Read<T>>) -> Option<Self> {
-        let Some(read) = read else {
-            return Self::find_any(value, json, None);
-        };
-        let read: ReadCopy<'_> = &|| match read(json) {
-            Ok(copy) => {
+    /// Checks a value and its JSON.
+    pub(crate) fn find<T: Serialize>(
+        value: &T,
+        json: &str,
+        read: Read<T>,
+        compare: &dyn Fn(&T, &T) -> CopyComparison,
+    ) -> Option<Self> {
+        let read: ReadCopy<'_> = &|| {
+            let copy = read(json)?;
+            let comparison = match compare(value, &copy) {
                 // Variants of an untagged enum can make the same calls.
-                let is_same_variant = mem::discriminant(value) == mem::discriminant(&copy);
-                Ok((Box::new(copy), is_same_variant))
-            }
-            Err(reason) => Err(reason),
+                CopyComparison::Unknown if mem::discriminant(value) != mem::discriminant(&copy) => {
+                    CopyComparison::Different(None)
+                }
+                comparison => comparison,
+            };
+            Ok((Box::new(copy), comparison))
         };
         Self::find_any(value, json, Some(read))
+    }
+
+    /// Checks only the numbers of a value.
+    pub(crate) fn find_in_numbers(value: &impl Serialize, json: &str) -> Option<Self> {
+        Self::find_any(value, json, None)
     }
 
     fn find_any(value: &dyn Walk, json: &str, read: Option<ReadCopy<'_>>) -> Option<Self> {
@@ -90,18 +111,31 @@ impl Loss {
         if let Some(path) = not_finite.into_inner().filter(|_| json.contains("null")) {
             return Some(Self::NotFinite(path));
         }
-        let (copy, is_same_variant) = match catch_unwind(AssertUnwindSafe(read?)) {
+        let (copy, comparison) = match catch_unwind(AssertUnwindSafe(read?)) {
             Ok(Ok(copy)) => copy,
-            Ok(Err(reason)) => return Some(Self::Unreadable(explain(value, reason))),
+            Ok(Err(reason)) => return Some(explain(value, reason)),
             Err(_) => return Some(Self::Panic),
         };
-        let is_same = is_same_variant && hash == copy.walk(&|_, _| {});
-        (!is_same).then(|| Self::Changed(difference(value, &*copy)))
+        let differs_in = |detail| value.hash_of(detail) != copy.hash_of(detail);
+        let is_written_differently = || match comparison {
+            // Equal values can have other texts, such as a time with another offset. But `PartialEq` may see only an id.
+            CopyComparison::Equal => differs_in(Detail::Structure),
+            // A `Serialize` that encrypts writes another text each time.
+            _ => differs_in(Detail::Characters) && hash == value.walk(&|_, _| {}),
+        };
+        if hash != copy.walk(&|_, _| {}) && is_written_differently() {
+            return Some(Self::Changed(difference(value, &*copy)));
+        }
+        let CopyComparison::Different(field) = comparison else {
+            return None;
+        };
+        let path = field.map_or_else(|| Path::ROOT.to_string(), |field| format!("`{field}`"));
+        Some(Self::Changed(path))
     }
 }
 
 /// Adds the fields that can be the cause. serde's error has no field if it has buffered the value.
-fn explain(value: &dyn Walk, reason: String) -> String {
+fn explain(value: &dyn Walk, reason: String) -> Loss {
     let (too_deep, suspects) = (RefCell::new(None), RefCell::new(Vec::new()));
     value.walk(&|finding, path| match finding {
         Finding::TooDeep => {
@@ -118,16 +152,14 @@ fn explain(value: &dyn Walk, reason: String) -> String {
         _ => {}
     });
     match (too_deep.into_inner(), suspects.into_inner().join(", ")) {
-        (Some(path), _) => {
-            format!("{path} is nested more than 127 levels deep; store it as a string")
-        }
-        (None, suspects) if suspects.is_empty() => {
-            format!("{reason}; make its `Serialize` and `Deserialize` match")
-        }
-        (None, suspects) => format!(
+        (Some(path), _) => Loss::TooDeep(path),
+        (None, suspects) if suspects.is_empty() => Loss::Unreadable(format!(
+            "{reason}; make its `Serialize` and `Deserialize` match"
+        )),
+        (None, suspects) => Loss::Unreadable(format!(
             "{reason}; check {suspects}: inside `flatten`, `tag` and `untagged`, serde can't read 128-bit integers, \
              or map keys that are not strings"
-        ),
+        )),
     }
 }
 
@@ -145,6 +177,7 @@ fn difference(value: &dyn Walk, copy: &dyn Walk) -> String {
         });
         found.into_inner()
     };
-    let path = only_in(value, copy).or_else(|| only_in(copy, value));
+    let paths = [only_in(copy, value), only_in(value, copy)];
+    let path = paths.into_iter().flatten().max_by_key(String::len);
     path.unwrap_or_else(|| Path::ROOT.to_string())
 }

@@ -8,7 +8,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::context::SagaContext;
-use crate::domain::InvalidValue;
+use crate::domain::{CopyComparison, InvalidValue};
 use crate::handler::{EventRegistration, HandlerError, StateRequirement, States};
 use crate::store::trace::Trace;
 
@@ -35,6 +35,12 @@ pub trait SagaState: Serialize + DeserializeOwned + 'static {
     #[doc(hidden)]
     fn decode(_version: u32, state: &str) -> Result<Self, InvalidValue> {
         read_state(state)
+    }
+
+    /// Compares each field with that of the deserialized copy.
+    #[doc(hidden)]
+    fn __compare(&self, _copy: &Self) -> CopyComparison {
+        CopyComparison::Unknown
     }
 }
 

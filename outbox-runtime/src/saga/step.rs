@@ -5,7 +5,7 @@ use std::mem;
 
 use super::context::SagaContext;
 use super::definition::{Method, Next, On, Saga, read_state};
-use crate::domain::{DomainEvent, Envelope, MessageId, Metadata};
+use crate::domain::{CopyComparison, DomainEvent, Envelope, MessageId, Metadata};
 use crate::handler::{HandlerError, Refusal, States};
 use crate::store::commit::storable;
 use crate::store::{
@@ -141,6 +141,7 @@ fn start<S: Saga>(
         S::REGISTRATION.name,
         &id,
         &row.progress.id,
+        &|_, _| CopyComparison::Unknown,
     )
     .map_err(HandlerError::permanent)?;
     (row.status, row.started_at, row.ended_at) = (SagaStatus::Running, row.now, None);
@@ -214,6 +215,7 @@ fn finish<S: Saga>(state: &S, context: SagaContext<S>, next: Next) -> Result<Ste
         S::REGISTRATION.name,
         state,
         &row.state,
+        &S::__compare,
     )
     .map_err(HandlerError::permanent)?;
     let merge = |loaded: String| JsonType::of::<S>().merge_state([&stored, &loaded, &row.state]);

@@ -14,7 +14,6 @@ use crate::domain::{DecodeError, Envelope, EventSet, Message, Metadata};
 use crate::handler::HandlerRegistration;
 use crate::saga::definition::SagaRegistration;
 use crate::service::{Service, store_write};
-use crate::store::commit::storable::Strict;
 use crate::store::{Backend, Error, Signal};
 use crate::unit_of_work::Outbox;
 
@@ -28,9 +27,6 @@ pub(super) const PAUSE: Duration = Duration::from_millis(5);
 /// Save aggregates as usual, or [`deliver`](Self::deliver) events of other services. Then call
 /// [`handle_all`](Self::handle_all) and check the effects. No wait takes longer than about a minute. Dropping the app
 /// stops the service like a crash.
-///
-/// While the app exists, a value that is read back as another one is refused in the whole Tokio runtime, with
-/// [`UnstorableValue`](crate::UnstorableValue). A service only logs an error.
 ///
 /// ```rust,standalone_crate
 /// use outbox_runtime::prelude::*;
@@ -70,7 +66,6 @@ pub struct TestApp<DB: Backend> {
     /// The names of the sagas that it runs.
     pub(super) sagas: Vec<&'static str>,
     running: RunningApp,
-    _strict: Strict,
 }
 
 impl<DB: Backend> TestApp<DB> {
@@ -79,7 +74,6 @@ impl<DB: Backend> TestApp<DB> {
     /// # Errors
     /// The problems that [`App::start`] finds.
     pub async fn start(app: App<DB>) -> Result<Self, TestError> {
-        let strict = Strict::in_runtime();
         let outbox = app.outbox().clone();
         outbox.migrate().await.map_err(TestError::of)?;
         let run = Run::join(&outbox.inner).await?;
@@ -102,7 +96,6 @@ impl<DB: Backend> TestApp<DB> {
             broker,
             sagas,
             running,
-            _strict: strict,
         })
     }
 

@@ -8,7 +8,6 @@ use crate::clock::Clock;
 use crate::domain::{Aggregate, AnyEvent, Envelope, EventSet, MessageId, Metadata};
 use crate::error::error_text;
 use crate::store::EncodedEvent;
-use crate::store::commit::storable::Strict;
 
 /// The content of an event, as consumers receive it: name, version and payload.
 ///
@@ -27,7 +26,6 @@ impl RaisedEvent {
     }
 
     fn new(event: &dyn AnyEvent) -> Self {
-        let _strict = Strict::in_thread();
         Self::of_encoded(or_fail(EncodedEvent::new(event)))
     }
 

@@ -10,7 +10,6 @@ use crate::domain::{DomainEvent, MessageId};
 use crate::handler::{HandlerError, Refusal, States};
 use crate::saga::definition::{On, Saga};
 use crate::saga::step::{Step, on_event, on_timeout};
-use crate::store::commit::storable::Strict;
 use crate::store::{SagaRow, SagaStatus, delay_millis};
 
 /// Maximum number of arrivals to put in every order. They have 40,320 orders.
@@ -228,7 +227,6 @@ impl<S: Saga> SagaTest<S> {
                 state.type_name
             );
         }
-        let _strict = Strict::in_thread();
         let before = self.run.raised.len();
         self.run.order.push(format!("{arrival:?}"));
         if let Err(error) = self.run.receive::<S>(&arrival.0) {

@@ -1,4 +1,4 @@
-//! Values of sagas and external calls that could not be read back, and changed values in the test kit.
+//! Values of sagas and external calls that could not be read back.
 
 use std::panic::catch_unwind;
 
@@ -7,16 +7,52 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{SagaTest, TestApp, envelope, event};
 use outbox_tests::bank::Account;
 use outbox_tests::{Fixture, TestDatabase, on_each_database};
+use serde::{Deserialize, Serialize};
 
-on_each_database!(
-    a_changed_event_is_refused_only_while_a_test_app_runs,
-    sagas_and_external_calls_store_nothing_that_is_lost,
-);
+on_each_database!(sagas_and_external_calls_store_nothing_that_is_lost,);
 
 /// `Some(None)` is read back as `None`.
 type Score = Option<Option<f64>>;
 
 const LOST: [(Score, &str); 2] = [(Some(Some(f64::NAN)), "is NaN"), (Some(None), "differs")];
+
+/// Only `PartialEq` shows that it has lost its secret.
+#[derive(Default, PartialEq, Serialize, Deserialize)]
+struct Token {
+    #[serde(skip)]
+    secret: bool,
+}
+
+#[domain_event(version = 1, name = "values.token-wanted")]
+struct TokenWanted {
+    id: usize,
+}
+
+#[saga(id = usize)]
+struct Session {
+    token: Token,
+}
+
+#[saga(consumer = "values.session", correlate = id)]
+impl Session {
+    fn wanted(_: &TokenWanted, _: &mut SagaContext<Self>) -> Self {
+        let token = Token { secret: true };
+        Self { token }
+    }
+}
+
+#[external_call(name = "values.log-in", on_unknown = operator)]
+async fn log_in(_: &TokenWanted, _: &Call) -> Result<Token, CallError> {
+    Ok(Token { secret: true })
+}
+
+#[idempotent_handler(consumer = "values.token", key = "{message_id}", after = log_in)]
+async fn use_token<DB: Backend>(
+    _: Envelope<TokenWanted>,
+    _: &mut UnitOfWork<'_, DB>,
+) -> Result<()> {
+    Ok(())
+}
 
 #[domain_event(version = 1, name = "values.scored")]
 struct Scored {
@@ -71,21 +107,6 @@ async fn start<DB: TestDatabase>(fixture: &Fixture<DB>) -> TestApp<DB> {
     TestApp::start(app).await.unwrap()
 }
 
-async fn a_changed_event_is_refused_only_while_a_test_app_runs<DB: TestDatabase>(
-    fixture: Fixture<DB>,
-) {
-    let raise = async || {
-        let mut uow = fixture.outbox.begin(MessageContext::new()).await?;
-        uow.raise(Scored { score: Some(None) })?;
-        uow.commit().await
-    };
-    let app = start(&fixture).await;
-    assert!(matches!(raise().await, Err(Error::Unstorable(_))));
-    app.shutdown().await.unwrap();
-    raise().await.unwrap();
-    assert_eq!(fixture.events().await, 1);
-}
-
 async fn sagas_and_external_calls_store_nothing_that_is_lost<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
@@ -97,10 +118,14 @@ async fn sagas_and_external_calls_store_nothing_that_is_lost<DB: TestDatabase>(
             .unwrap();
         app.deliver(&envelope(ScoreWanted { lost })).await.unwrap();
     }
+    app.deliver(&envelope(TokenWanted { id: 1 })).await.unwrap();
     app.handle_all().await.unwrap_err();
     let causes = "SELECT count(DISTINCT cause) FROM outbox_parked_attempt \
                   WHERE cause LIKE '%stored as JSON: `score` %'";
     fixture.wait_for(causes, 4).await;
+    let causes = "SELECT count(DISTINCT cause) FROM outbox_parked_attempt \
+                  WHERE cause LIKE '%JSON: `token` differs%' OR cause LIKE '%Token` %JSON: the value differs%'";
+    fixture.wait_for(causes, 2).await;
     assert_eq!(
         fixture.number("SELECT count(*) FROM inbox_message").await,
         0

@@ -1,6 +1,7 @@
 //! Valid code that resembles a mistake which the attributes explain.
 
 use outbox_runtime::__private::HandlerRegistration;
+use outbox_runtime::Skipped;
 use outbox_runtime::prelude::*;
 use sqlx::Sqlite;
 
@@ -8,7 +9,7 @@ use sqlx::Sqlite;
 struct Paid {
     order_id: i64,
     #[serde(skip)]
-    source: &'static str,
+    source: Skipped<&'static str>,
 }
 
 #[aggregate(table = "tickets")]
@@ -21,7 +22,7 @@ fn paid() -> Envelope<Paid> {
     Envelope {
         event: Paid {
             order_id: 1,
-            source: "test",
+            source: Skipped("test"),
         },
         metadata: crate::handlers::message(1, "").metadata,
     }
@@ -50,7 +51,7 @@ macro_rules! extension {
                 event: Envelope<Paid>,
                 $($uow)+: &mut UnitOfWork<'_, Sqlite>,
             ) -> Result<(), HandlerError> {
-                Err(HandlerError::permanent(format!("{} {:?}", event.source, $used)))
+                Err(HandlerError::permanent(format!("{} {:?}", *event.source, $used)))
             }
         }
     };

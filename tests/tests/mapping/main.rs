@@ -40,6 +40,8 @@ mod required_events;
 mod schemas;
 mod shared_tables;
 mod sibling_keys;
+#[cfg(feature = "all-tests")]
+mod skipped_values;
 mod snapshots;
 mod startup;
 mod startup_keys;

@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::{Value, json};
 
 on_each_database!(
     an_event_that_its_handler_could_not_read_is_refused,
-    an_event_without_a_handler_is_refused_only_for_its_numbers,
+    an_event_without_a_handler_is_refused_except_for_its_depth,
     a_field_that_could_not_be_loaded_is_refused,
 );
 
@@ -129,19 +129,19 @@ async fn an_event_that_its_handler_could_not_read_is_refused<DB: TestDatabase + 
     assert_eq!(fixture.number(ROWS).await, 0);
 }
 
-async fn an_event_without_a_handler_is_refused_only_for_its_numbers<DB: TestDatabase>(
+async fn an_event_without_a_handler_is_refused_except_for_its_depth<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     for (field, reading) in odd_readings() {
         let mut uow = begin(&fixture).await;
         let result = uow.raise(Exported { reading });
-        if field == "ratio" {
-            assert_refused(uow, result, ["`meter.exported`", "`reading.ratio`"]).await;
-        } else {
+        if field == "webhook" {
             uow.commit().await.unwrap();
+        } else {
+            assert_refused(uow, result, ["`meter.exported`", field]).await;
         }
     }
-    assert_eq!(fixture.events().await, 3);
+    assert_eq!(fixture.events().await, 1);
 }
 
 async fn a_field_that_could_not_be_loaded_is_refused<DB: TestDatabase + Stores<Meter>>(
@@ -194,37 +194,15 @@ impl<'de> Deserialize<'de> for ReportWritten {
     }
 }
 
-/// The process logs each type once, so the test can't run on a second database.
 #[tokio::test]
-async fn a_type_that_is_stored_despite_a_loss_is_logged_once() {
+async fn another_variant_is_refused_and_a_stub_of_deserialize_is_not_called() {
     let fixture = outbox_tests::sqlite().await;
-    let (log, _guard) = Log::record();
     let mut uow = begin(&fixture).await;
     uow.raise(RefundWanted::Full { order: 7777 }).unwrap();
-    assert_eq!(log.text(), "");
-    for cents in [7777, 17777] {
-        uow.raise(RefundWanted::Partial { order: 1, cents })
-            .unwrap();
-        uow.raise(ReportWritten {}).unwrap();
-    }
-    let text = log.text();
+    uow.raise(ReportWritten {}).unwrap();
     uow.commit().await.unwrap();
-    assert_eq!(fixture.events().await, 5);
-    let lines: Vec<_> = text.lines().collect();
-    let [changed, unreadable] = lines[..] else {
-        panic!("{text}");
-    };
-    let (level, message) = changed.split_once("the event").unwrap();
-    assert!(
-        level.contains("ERROR") && !message.contains("7777"),
-        "{changed}"
-    );
-    assert!(
-        message.contains("`refund.wanted` is read back as another value: `cents`"),
-        "{changed}"
-    );
-    assert!(
-        unreadable.contains("WARN") && unreadable.contains("`report.written`"),
-        "{unreadable}"
-    );
+    let (mut uow, cents) = (begin(&fixture).await, 7777);
+    let result = uow.raise(RefundWanted::Partial { order: 1, cents });
+    assert_refused(uow, result, ["`refund.wanted`", "`cents` differs"]).await;
+    assert_eq!(fixture.events().await, 2);
 }

@@ -9,7 +9,12 @@ use crate::domain::InvalidValue;
 
 fn loss<T: Serialize + DeserializeOwned>(value: &T) -> Option<Loss> {
     let read: Read<T> = |json| InvalidValue::read_json(json).map_err(|error| error.to_string());
-    Loss::find(value, &serde_json::to_string(value).unwrap(), Some(read))
+    Loss::find(
+        value,
+        &serde_json::to_string(value).unwrap(),
+        read,
+        &|_, _| CopyComparison::Unknown,
+    )
 }
 
 #[derive(Default, Serialize, Deserialize)]
@@ -69,10 +74,6 @@ fn unreadable_values_are_named() {
             loss_after(|value| value.inner.wei = Some(7777)),
             "check `wei`:",
         ),
-        (
-            loss_after(|value| value.any = nested(127)),
-            "`any[0][0][0] ... [0][0][0][0]` is nested",
-        ),
     ] {
         let Some(Loss::Unreadable(reason)) = loss else {
             panic!("{text}: {loss:?}");
@@ -82,6 +83,8 @@ fn unreadable_values_are_named() {
             "{reason}"
         );
     }
+    let too_deep = Loss::TooDeep("`any[0][0][0] ... [0][0][0][0]`".to_owned());
+    assert_eq!(loss_after(|value| value.any = nested(127)), Some(too_deep));
     assert_eq!(loss_after(|value| value.any = nested(126)), None);
 }
 
@@ -105,6 +108,13 @@ fn changed_values_are_named() {
         loss_after(|value| value.nested = Some(None)),
         at("`nested`")
     );
+}
+
+#[test]
+fn an_equality_of_ids_hides_no_nested_option() {
+    let read: Read<Option<Option<u8>>> = |json| Ok(serde_json::from_str(json).unwrap());
+    let loss = Loss::find(&Some(None), "null", read, &|_, _| CopyComparison::Equal);
+    assert_eq!(loss, Some(Loss::Changed("the value".to_owned())));
 }
 
 #[test]

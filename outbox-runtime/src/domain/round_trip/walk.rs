@@ -7,7 +7,9 @@ use std::any::type_name;
 use serde::ser::{self, Serialize, Serializer};
 use serde_json::{Error, Value};
 
+use super::cut_times::Writer;
 use super::path::{Path, Step};
+use crate::domain::skipped::SKIPPED;
 
 /// serde_json can't deserialize deeper values.
 const READABLE_DEPTH: usize = 127;
@@ -21,8 +23,20 @@ pub(super) enum Finding {
     TooDeep,
     /// A 128-bit integer, or a map whose keys are not strings. serde can't read them from its buffer.
     NotBufferable,
+    /// A number or a text that can be a time without its last digits.
+    MayBeCut,
     /// A field or an entry, with the hash of its name and value. Inner fields come first.
     Field(u64),
+}
+
+/// What a hash includes.
+#[derive(Clone, Copy)]
+pub(super) enum Detail {
+    All,
+    /// The characters of a text in any order, because the text can be a joined set.
+    Characters,
+    /// No numbers and no texts.
+    Structure,
 }
 
 type Observer<'a> = &'a dyn Fn(Finding, &Path<'_>);
@@ -31,18 +45,28 @@ type Observer<'a> = &'a dyn Fn(Finding, &Path<'_>);
 pub(super) trait Walk {
     /// Returns the hash of the value; `None` if its `Serialize` fails.
     fn walk(&self, observe: Observer<'_>) -> Option<u64>;
+
+    /// Returns a hash that ignores some differences.
+    fn hash_of(&self, detail: Detail) -> Option<u64>;
 }
 
 impl<T: Serialize> Walk for T {
     fn walk(&self, observe: Observer<'_>) -> Option<u64> {
-        let walker = Walker {
-            observe,
-            path: Path::ROOT,
-            depth: 0,
-            is_key: false,
-        };
+        self.serialize(Walker::new(observe)).ok()
+    }
+
+    fn hash_of(&self, detail: Detail) -> Option<u64> {
+        let mut walker = Walker::new(&|_, _| {});
+        walker.detail = detail;
         self.serialize(walker).ok()
     }
+}
+
+/// As [`Walk::walk`], but it also reports [`Finding::MayBeCut`].
+pub(super) fn walk_with_writers(value: &impl Serialize, observe: Observer<'_>) -> Option<u64> {
+    let mut walker = Walker::new(observe);
+    walker.writer = Writer::of(value);
+    value.serialize(walker).ok()
 }
 
 #[derive(Clone, Copy)]
@@ -52,23 +76,45 @@ struct Walker<'a> {
     /// The number of JSON arrays and objects around the value.
     depth: usize,
     is_key: bool,
+    detail: Detail,
+    writer: Writer,
 }
 
 impl<'a> Walker<'a> {
+    fn new(observe: Observer<'a>) -> Self {
+        Self {
+            observe,
+            path: Path::ROOT,
+            depth: 0,
+            is_key: false,
+            detail: Detail::All,
+            writer: Writer::Ignored,
+        }
+    }
+
+    fn scalar(&self, kind: &str, bits: u64) -> u64 {
+        match self.detail {
+            Detail::Structure => 0,
+            Detail::All | Detail::Characters => mix(hash(kind), bits),
+        }
+    }
+
     fn report_if(&self, is_found: bool, finding: Finding) {
         if is_found {
             (self.observe)(finding, &self.path);
         }
     }
 
-    fn number(self, kind: &str, bits: u64) -> u64 {
+    fn number(self, kind: &str, size: usize, bits: u64) -> u64 {
+        self.report_if(size > 1 && self.writer.may_cut(size), Finding::MayBeCut);
         self.report_if(self.is_key, Finding::NotBufferable);
-        mix(hash(kind), bits)
+        self.scalar(kind, bits)
     }
 
     fn wide(self, kind: &str, bits: u128) -> u64 {
         self.report_if(true, Finding::NotBufferable);
-        mix(mix(hash(kind), (bits >> 64) as u64), bits as u64)
+        self.report_if(self.writer.may_cut(size_of::<u64>()), Finding::MayBeCut);
+        self.scalar(kind, mix((bits >> 64) as u64, bits as u64))
     }
 
     /// Enters an array or an object.
@@ -78,7 +124,8 @@ impl<'a> Walker<'a> {
         self
     }
 
-    fn visit<T: Serialize + ?Sized>(self, value: &T) -> Result<u64, Error> {
+    fn visit<T: Serialize + ?Sized>(mut self, value: &T) -> Result<u64, Error> {
+        self.writer = self.writer.enter(value);
         match self.depth > MAX_DEPTH {
             true => Ok(0),
             false => value.serialize(self),
@@ -118,7 +165,7 @@ fn hash(bytes: &(impl AsRef<[u8]> + ?Sized)) -> u64 {
 macro_rules! integers {
     ($($method:ident $type:ident)*) => {
         $(fn $method(self, value: $type) -> Result<u64, Error> {
-            Ok(self.number(stringify!($type), value as u64))
+            Ok(self.number(stringify!($type), size_of::<$type>(), value as u64))
         })*
     };
 }
@@ -153,7 +200,7 @@ impl<'a> Serializer for Walker<'a> {
 
     fn serialize_f64(self, value: f64) -> Result<u64, Error> {
         self.report_if(!value.is_finite(), Finding::NotFinite);
-        Ok(self.number("float", value.to_bits()))
+        Ok(self.number("float", size_of::<f64>(), value.to_bits()))
     }
 
     fn serialize_char(self, value: char) -> Result<u64, Error> {
@@ -161,11 +208,17 @@ impl<'a> Serializer for Walker<'a> {
     }
 
     fn serialize_str(self, value: &str) -> Result<u64, Error> {
-        Ok(mix(hash("str"), hash(value)))
+        self.report_if(self.writer.may_cut_text(value), Finding::MayBeCut);
+        let add = |sum: u64, byte: u8| sum.wrapping_add(mix(0, byte.into()));
+        let bits = match self.detail {
+            Detail::Characters => value.bytes().fold(0, add),
+            Detail::All | Detail::Structure => hash(value),
+        };
+        Ok(self.scalar("str", bits))
     }
 
     fn serialize_bytes(self, value: &[u8]) -> Result<u64, Error> {
-        Ok(mix(hash("bytes"), hash(value)))
+        Ok(self.scalar("bytes", hash(value)))
     }
 
     fn serialize_none(self) -> Result<u64, Error> {
@@ -198,7 +251,10 @@ impl<'a> Serializer for Walker<'a> {
         name: &'static str,
         value: &T,
     ) -> Result<u64, Error> {
-        Ok(mix(hash(name), value.serialize(self)?))
+        match name {
+            SKIPPED => Ok(hash(name)),
+            _ => Ok(mix(hash(name), self.visit(value)?)),
+        }
     }
 
     fn serialize_newtype_variant<T: Serialize + ?Sized>(
@@ -240,7 +296,8 @@ impl<'a> Serializer for Walker<'a> {
         })
     }
 
-    fn serialize_struct(self, name: &'static str, _: usize) -> Result<Items<'a>, Error> {
+    fn serialize_struct(mut self, name: &'static str, _: usize) -> Result<Items<'a>, Error> {
+        self.writer = self.writer.of_struct(name);
         self.items(hash(name))
     }
 
@@ -333,10 +390,11 @@ impl ser::SerializeMap for Items<'_> {
 
     fn serialize_key<K: Serialize + ?Sized>(&mut self, key: &K) -> Result<(), Error> {
         let is_key = true;
-        self.key = key.serialize(Walker {
+        let walker = Walker {
             is_key,
             ..self.walker
-        })?;
+        };
+        self.key = walker.visit(key)?;
         Ok(())
     }
 

@@ -1,31 +1,16 @@
 //! Checks each value that is serialized for the user, before it is stored.
-//!
-//! | the value | result |
-//! |---|---|
-//! | has a number that JSON lacks | refused |
-//! | can't be deserialized, and this program reads it | refused |
-//! | can't be deserialized, and is an event without a handler | a warning, once for each type |
-//! | is deserialized as another value | an error in the log, once for each type; refused in the test kit |
 
-use std::any::type_name;
-use std::collections::BTreeSet;
-use std::sync::Mutex;
+use std::fmt::Display;
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::domain::{AnyEvent, InvalidValue, Loss, Read};
-use crate::lock::lock;
+use crate::domain::{AnyEvent, CopyComparison, InvalidValue, Loss};
 
-#[cfg(feature = "testing")]
-mod strict;
-
-#[cfg(feature = "testing")]
-pub(crate) use strict::Strict;
-
-/// A value was refused, because it could not be read back from the database.
+/// A value was refused, because it could not be read back from the database, or would be read as another value.
 ///
-/// The message names the field and the reason. It never contains a value.
+/// The message names the field and the reason. It never contains a value. For a field that is skipped on purpose, use
+/// [`Skipped`](crate::Skipped).
 ///
 /// ```
 /// # use outbox_runtime::prelude::*;
@@ -86,58 +71,28 @@ pub(crate) struct IsHandled(pub(crate) fn(&str, u32) -> bool);
 
 inventory::collect!(IsHandled);
 
-/// What is checked.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Subject {
-    /// Such as "the event".
-    kind: &'static str,
-    name: &'static str,
-    /// Distinguishes fields with the same name. `None` for an event.
-    rust_type: Option<&'static str>,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Report {
-    Changed,
-    Unreadable,
-    Panic,
-}
-
-/// What this process has logged.
-static REPORTED: Mutex<BTreeSet<(Subject, Report)>> = Mutex::new(BTreeSet::new());
-
 /// Checks a value that this program reads again, and its JSON. `kind` and `name` describe it in errors.
 pub(crate) fn check<T: Serialize + DeserializeOwned>(
-    kind: &'static str,
-    name: &'static str,
+    kind: &str,
+    name: &str,
     value: &T,
     json: &str,
+    compare: &dyn Fn(&T, &T) -> CopyComparison,
 ) -> Result<(), UnstorableValue> {
-    let read: Read<T> = |json| InvalidValue::read_json(json).map_err(|error| error.to_string());
-    let rust_type = Some(type_name::<T>());
-    let subject = Subject {
-        kind,
-        name,
-        rust_type,
-    };
-    Loss::find(value, json, Some(read)).map_or(Ok(()), |loss| subject.decide(loss, true))
+    let read = |json: &str| InvalidValue::read_json(json).map_err(|error| error.to_string());
+    let loss = Loss::find(value, json, read, compare);
+    refuse(format_args!("{kind} `{name}`"), loss)
 }
 
 /// Checks an event and its payload.
 pub(crate) fn check_event(event: &dyn AnyEvent, payload: &str) -> Result<(), UnstorableValue> {
-    let subject = Subject {
-        kind: "the event",
-        name: event.event_type(),
-        rust_type: None,
-    };
+    let name = event.event_type();
     let is_handled = || {
         let mut all = inventory::iter::<IsHandled>.into_iter();
-        all.any(|is_handled| is_handled.0(subject.name, event.schema_version()))
+        all.any(|is_handled| is_handled.0(name, event.schema_version()))
     };
-    // The `Deserialize` of an event that is only published can be a stub that panics.
-    let avoid_panic = cfg!(panic = "abort") || lock(&REPORTED).contains(&(subject, Report::Panic));
-    let loss = event.find_loss(payload, !avoid_panic || is_handled());
-    loss.map_or(Ok(()), |loss| subject.decide(loss, is_handled()))
+    let loss = event.find_loss(payload, &is_handled);
+    refuse(format_args!("the event `{name}`"), loss)
 }
 
 /// Checks only the numbers of a value, because its reader has another type.
@@ -146,56 +101,16 @@ pub(crate) fn check_numbers(
     value: &impl Serialize,
     json: &str,
 ) -> Result<(), UnstorableValue> {
-    Loss::find(value, json, None).map_or(Ok(()), |loss| Err(refusal(subject.to_owned(), loss)))
+    refuse(subject, Loss::find_in_numbers(value, json))
 }
 
-impl Subject {
-    fn decide(self, loss: Loss, is_read: bool) -> Result<(), UnstorableValue> {
-        let Self {
-            kind,
-            name,
-            rust_type,
-        } = self;
-        let report = match loss {
-            Loss::Changed(_) if !is_in_test_kit() => Report::Changed,
-            Loss::Unreadable(_) if !is_read => Report::Unreadable,
-            Loss::Panic if !is_read => Report::Panic,
-            _ => return Err(refusal(format!("{kind} `{name}`"), loss)),
-        };
-        if !lock(&REPORTED).insert((self, report)) {
-            return Ok(());
-        }
-        match report {
-            Report::Changed => {
-                tracing::error!(
-                    parent: None,
-                    rust_type,
-                    "{kind} `{name}` is read back as another value: {loss}"
-                );
-            }
-            Report::Unreadable | Report::Panic => {
-                tracing::warn!(parent: None, "consumers with the same type can't read {kind} `{name}`: {loss}");
-            }
-        }
-        Ok(())
-    }
-}
-
-fn refusal(subject: String, loss: Loss) -> UnstorableValue {
-    let place = "as JSON";
-    UnstorableValue {
-        subject,
-        place,
+fn refuse(subject: impl Display, loss: Option<Loss>) -> Result<(), UnstorableValue> {
+    let Some(loss) = loss else {
+        return Ok(());
+    };
+    Err(UnstorableValue {
+        subject: subject.to_string(),
+        place: "as JSON",
         loss,
-    }
-}
-
-#[cfg(feature = "testing")]
-fn is_in_test_kit() -> bool {
-    Strict::applies()
-}
-
-#[cfg(not(feature = "testing"))]
-const fn is_in_test_kit() -> bool {
-    false
+    })
 }

@@ -153,6 +153,14 @@ impl<DB: Backend> Save<'_, DB> {
         let has_changed =
             compare_children(facts, (old, new), nodes, &mut all, self.must_not_change);
         self.require_event(has_changed)?;
+        for (part, matches) in all.iter().enumerate().skip(1) {
+            for (from, to) in matches.pairs() {
+                if old.parts[part].fields(from) == new.parts[part].fields(to) {
+                    let checked = new.parts[part].check_json(to, &*nodes[part][to]);
+                    checked.map_err(|error| self.not_encoded(error))?;
+                }
+            }
+        }
         if self.change == Change::Insert && facts.is_read_by_children(0) {
             self.batch.end_statement();
         }

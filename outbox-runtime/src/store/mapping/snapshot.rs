@@ -169,6 +169,22 @@ impl<DB: Values> Rows<DB> {
         self.rows[last].json = json;
     }
 
+    /// Checks the JSON columns of a row that is not written. Its bytes don't show a change of a part that serde skips.
+    pub(super) fn check_json(
+        &self,
+        index: usize,
+        node: &dyn Node<'_, DB>,
+    ) -> Result<(), BoxDynError> {
+        let fields = self.fields(index).unwrap_or_default();
+        if json_columns(fields).next().is_none() {
+            return Ok(());
+        }
+        let none = vec![false; split_columns(fields).len()];
+        let unused = &mut DB::Arguments::default();
+        let json = &self.rows[index].json;
+        node.write_fields(&mut Output::selecting(unused, &none, false, &[], json))
+    }
+
     /// The indexes of an owner's children.
     pub(super) fn of_owner(&self, owner: usize) -> Range<usize> {
         let before = |owner| self.rows.partition_point(|row| row.owner < owner);

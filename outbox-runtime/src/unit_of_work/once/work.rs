@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 
 use super::request::OnceRequest;
 use super::reserve::RequestKey;
-use crate::domain::{InvalidValue, MessageContext};
+use crate::domain::{CopyComparison, InvalidValue, MessageContext};
 use crate::store::commit::storable;
 use crate::store::{AnswerRow, Backend, Error, OnceError, RequestRow, UsageError};
 use crate::unit_of_work::transaction::access::Link;
@@ -231,7 +231,9 @@ fn encode<A: Serialize + DeserializeOwned>(
             limit: MAX_ANSWER_BYTES,
         }));
     }
-    storable::check("the answer of", operation, answer, &json)?;
+    // `commit` does not require `PartialEq`.
+    let compare = |_: &A, _: &A| CopyComparison::Unknown;
+    storable::check("the answer of", operation, answer, &json, &compare)?;
     Ok(json)
 }
 

@@ -35,6 +35,8 @@ mod playlist;
 mod queries;
 mod random_changes;
 mod random_shapes;
+#[cfg(feature = "all-tests")]
+mod random_values;
 mod references;
 mod required_events;
 mod schemas;

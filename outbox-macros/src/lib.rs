@@ -447,7 +447,7 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///
 /// The attribute derives `Serialize` and `Deserialize` with `deny_unknown_fields`, so an older release never drops a
-/// newer field. Add `#[serde(deny_unknown_fields)]` to nested types yourself. `#[serde(flatten)]` is an error.
+/// newer field. In nested types, a step keeps the keys that it does not know. `#[serde(flatten)]` is an error.
 /// So is `#[serde(skip)]`, unless the field's type is `outbox_runtime::Skipped<T>`.
 ///
 /// # The `impl`

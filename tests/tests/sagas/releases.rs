@@ -14,7 +14,7 @@ on_each_database!(
     #[slow]
     unreadable_sagas_wait_until_a_release_reads_them,
     startup_reports_what_can_not_continue,
-    a_step_keeps_unknown_keys_and_an_upcast_drops_them,
+    a_step_keeps_the_text_of_untouched_values,
 );
 
 mod old {
@@ -120,6 +120,34 @@ mod careless {
     }
 }
 
+mod nested {
+    use super::*;
+
+    #[derive(serde::Serialize, serde::Deserialize)]
+    pub struct Quorum {
+        share: f64,
+    }
+
+    #[saga(id = i64)]
+    pub struct Survey {
+        votes: i64,
+        quorum: Quorum,
+    }
+
+    #[saga(consumer = "survey", correlate = order)]
+    impl Survey {
+        fn opened(_: &Opened, _: &mut SagaContext<Self>) -> Self {
+            let quorum = Quorum { share: 0.5 };
+            Self { votes: 0, quorum }
+        }
+
+        fn voted(&mut self, _: &Voted, _: &mut SagaContext<Self>) -> Next {
+            self.votes += 1;
+            Next::Wait
+        }
+    }
+}
+
 const VOTES: &str =
     "SELECT CAST(sum(CAST(payload ->> 'votes' AS INTEGER)) AS BIGINT) FROM outbox_message";
 
@@ -143,22 +171,15 @@ async fn two_releases_side_by_side_lose_nothing<DB: TestDatabase>(fixture: Fixtu
     );
 }
 
-async fn a_step_keeps_unknown_keys_and_an_upcast_drops_them<DB: TestDatabase>(
-    fixture: Fixture<DB>,
-) {
-    let [old, new] =
-        ["old", "new"].map(|module| Service::start_with(&fixture.outbox, module, options()));
-    old.deliver(Opened { order: 1 }).await;
-    let newer = r#"UPDATE inbox_saga SET state = '{"votes":1,"rate":1.10}'"#;
-    fixture.run_sql(newer).await;
-    for (release, state) in [
-        (old, r#"{"votes":2,"rate":1.10}"#),
-        (new, r#"{"answers":3}"#),
-    ] {
-        release.deliver(Voted { order: 1 }).await;
-        let stored = fixture.texts("SELECT CAST(state AS text) FROM inbox_saga");
-        assert_eq!(stored.await, [state]);
-    }
+async fn a_step_keeps_the_text_of_untouched_values<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let service = Service::start_with(&fixture.outbox, "nested", options());
+    service.deliver(Opened { order: 1 }).await;
+    let state = |votes| format!(r#"{{"votes":{votes},"quorum":{{"share":0.50,"days":3}}}}"#);
+    let newer = format!("UPDATE inbox_saga SET state = '{}'", state(1));
+    fixture.run_sql(&newer).await;
+    service.deliver(Voted { order: 1 }).await;
+    let stored = fixture.texts("SELECT CAST(state AS text) FROM inbox_saga");
+    assert_eq!(stored.await, [state(2)]);
 }
 
 async fn unreadable_sagas_wait_until_a_release_reads_them<DB: TestDatabase>(fixture: Fixture<DB>) {

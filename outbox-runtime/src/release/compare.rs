@@ -269,13 +269,12 @@ impl Change {
 
     /// A key or a variant of `owner`. `place` says what that is.
     pub(super) fn of_name(place: &str, owner: &str, lost: &Lost<'_>) -> Self {
-        let (name, path) = (lost.name, &lost.path);
-        let kind = if lost.is_variant { "variant" } else { "field" };
+        let (kind, name, path) = (lost.kind(), lost.name, &lost.path);
         let new = lost
             .successor
             .map(|new| format!(", and has the new {kind} `{new}`"));
         Self {
-            id: format!("{kind} {path} of {owner}"),
+            id: lost.id(owner),
             text: format!(
                 "{place} `{owner}` lacks the stored {kind} `{path}`{}, so stored values would be misread; keep it, after a \
                  rename with `rename = {name:?}`",

@@ -7,7 +7,7 @@ use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
 use outbox_tests::{Fixture, Log, on_each_database};
 
-use self::program::{Db, add_release, book, outbox, rewrite, run_once, stage, start};
+use self::program::{Db, Stay, add_release, book, outbox, rewrite, run_once, stage, start};
 
 on_each_database!(
     #[ci(all)]
@@ -20,6 +20,8 @@ on_each_database!(
     without_stored_names_the_waiting_events_are_compared,
     #[ci(all)]
     another_prefix_must_not_leave_the_outbox_behind,
+    #[ci(all)]
+    the_check_of_rows_finds_a_renamed_key,
 );
 
 const OWN: &str = "stored_names";
@@ -215,4 +217,22 @@ async fn another_prefix_must_not_leave_the_outbox_behind<DB: Db>(fixture: Fixtur
     let meant = builder("test", "new_").accept_change("second outbox");
     meant.build().unwrap().migrate().await.unwrap();
     second.migrate().await.unwrap();
+}
+
+async fn the_check_of_rows_finds_a_renamed_key<DB: Db>(fixture: Fixture<DB>) {
+    let check = async |accepted: &[&str]| {
+        let outbox = outbox(&fixture, accepted);
+        let report = outbox.check_aggregates(MessageContext::new(), |_: &Stay| Ok(()));
+        report.await.unwrap()
+    };
+    book(&fixture).await;
+    // A key of a newer release is no rename.
+    rewrite(&fixture, WISHES, "{", r#"{"view":1,"#).await;
+    assert!(check(&[]).await.is_ok());
+    rewrite(&fixture, WISHES, "floor", "storey").await;
+    let report = check(&[]).await;
+    assert!(!report.is_ok());
+    assert_eq!(ids(report), ["field storey of stays.wishes"]);
+    let both = ["field storey of stays.wishes", "field view of stays.wishes"];
+    assert!(check(&both).await.is_ok());
 }

@@ -11,6 +11,7 @@ use super::child::{Children, Collection};
 use super::erased::{AggregateKind, BoxedAggregate, IdValue, downcast_all, erase_ids};
 use super::node::{Element, Node, RootNode};
 use super::output::Output;
+use super::renamed_keys::RenamedKeys;
 use super::snapshot::{NO_POSITION, Rows, Snapshot};
 use super::sql::{Layout, Selection, lock, select};
 use super::stored_keys::KeyComparisons;
@@ -35,14 +36,17 @@ struct Load<'r, DB: Values> {
     /// The part that is being read, for an error.
     part: Cell<usize>,
     /// Only a check has them.
-    comparisons: Option<&'r RefCell<KeyComparisons<DB>>>,
+    checks: Option<(&'r RefCell<KeyComparisons<DB>>, &'r RenamedKeys<'r>)>,
 }
 
 impl<DB: Values> Load<'_, DB> {
     fn compare_keys(&self, node: &dyn Node<'_, DB>, part: usize, row: &DB::Row) -> SqlResult<()> {
+        let Some((comparisons, renamed)) = self.checks else {
+            return Ok(());
+        };
         let first = self.layout.first[part];
-        self.comparisons
-            .map_or(Ok(()), |all| all.borrow_mut().add(node, part, row, first))
+        renamed.check::<DB>(self.table.table(part), row, first)?;
+        comparisons.borrow_mut().add(node, part, row, first)
     }
 
     fn keep_json(&self, stored: &mut Rows<DB>, part: usize, row: &DB::Row) {
@@ -310,7 +314,7 @@ impl<DB: Backend> LoadedRows<DB> {
             rows: &self.rows,
             snapshot: RefCell::new(Snapshot::empty(self.table)),
             part: Cell::new(0),
-            comparisons: None,
+            checks: None,
         }
     }
 
@@ -320,11 +324,12 @@ impl<DB: Backend> LoadedRows<DB> {
         kind: &AggregateKind<DB>,
         index: usize,
         comparisons: &RefCell<KeyComparisons<DB>>,
+        renamed: &RenamedKeys<'_>,
     ) -> Result<Box<dyn Any>, String> {
         comparisons.borrow_mut().aggregate = index;
         let (part, own) = (0, &self.rows[index]);
         let load = &Load {
-            comparisons: Some(comparisons),
+            checks: Some((comparisons, renamed)),
             ..self.begin_read()
         };
         let read = (kind.read)(&AggregateRows { load, part, own }).and_then(|aggregate| {

@@ -15,7 +15,7 @@
 //! | `erased.rs` | aggregates and ids without their types |
 //! | `output.rs` | receives the values of fields |
 //! | `load.rs` | loads aggregates with their children, in one query |
-//! | `scan.rs`, `stored_keys.rs` | read all aggregates of a type in pages; find the keys that a load changes |
+//! | `scan.rs`, `stored_keys.rs`, `renamed_keys.rs` | read all aggregates of a type in pages; find the keys that a load changes or ignores |
 //! | `snapshot.rs`, `reload.rs` | the rows as they were loaded or saved |
 //! | `facts.rs` | what the catalog says about the tables |
 //! | `conversion.rs` | the columns that would change a value |
@@ -51,6 +51,7 @@ pub(super) mod persist;
 mod problem;
 mod registration;
 mod reload;
+mod renamed_keys;
 mod save;
 mod scan;
 pub(super) mod shape;
@@ -87,6 +88,7 @@ pub use node::{AsRow, Element, Node, Nodes, add_nodes};
 pub use output::Output;
 pub use problem::MappingProblem;
 pub use registration::{AggregateRegistration, CustomAggregate};
+pub(crate) use renamed_keys::RenamedKeys;
 pub(crate) use save::Save;
 pub(crate) use scan::Scan;
 #[cfg(feature = "testing")]

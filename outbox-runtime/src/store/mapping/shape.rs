@@ -32,9 +32,20 @@ pub(crate) struct Lost<'a> {
     pub(crate) name: &'a str,
     /// Such as `lines.*.discount`.
     pub(crate) path: String,
-    pub(crate) is_variant: bool,
+    is_variant: bool,
     /// A new name beside it. A key always has one, because it is otherwise only removed.
     pub(crate) successor: Option<&'a str>,
+}
+
+impl Lost<'_> {
+    pub(crate) const fn kind(&self) -> &'static str {
+        if self.is_variant { "variant" } else { "field" }
+    }
+
+    /// The argument of `accept_change`. `owner` is an event, a saga or a column.
+    pub(crate) fn id(&self, owner: &str) -> String {
+        format!("{} {} of {owner}", self.kind(), self.path)
+    }
 }
 
 impl Shape {

@@ -3,7 +3,7 @@
 use crate::domain::InvalidValue;
 use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::mapping::select_content;
-use crate::store::{AggregateRegistration, Backend, Session, Shape, SqlResult, Store};
+use crate::store::{AggregateRegistration, Backend, Session, Shape, SqlResult, Store, Table};
 
 /// Maximum number of rows of a table among which events are searched.
 const MAX_EVENTS: i64 = 100_000;
@@ -35,6 +35,9 @@ pub(crate) type DecodeJson = fn(&str) -> Result<(), InvalidValue>;
 pub struct NamedColumn {
     /// `table.column`
     pub(crate) name: String,
+    pub(in crate::store) table: &'static Table,
+    /// Its place among the table's columns.
+    pub(in crate::store) index: usize,
     /// The path of the aggregate.
     pub(crate) rust_type: &'static str,
     pub(crate) shape: Shape,
@@ -59,6 +62,8 @@ pub(in crate::store) fn named_columns<DB: Backend>() -> Vec<NamedColumn> {
             };
             all.push(NamedColumn {
                 name: format!("{table}.{name}"),
+                table,
+                index: table.columns.all().take_while(|&one| one != name).count(),
                 rust_type: aggregate.rust_type,
                 shape,
                 decode: found.and_then(|one| Some(one.json?.1)),

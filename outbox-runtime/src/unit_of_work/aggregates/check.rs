@@ -8,7 +8,9 @@ use std::time::{Duration, Instant};
 
 use super::report::{AggregateReport, Section};
 use crate::domain::{Aggregate, Isolation, MessageContext};
-use crate::store::{AggregateKind, Backend, Cause, Error, KeyComparisons, Scan, Stores, classify};
+use crate::store::{
+    AggregateKind, Backend, Cause, Error, KeyComparisons, RenamedKeys, Scan, Stores, classify,
+};
 use crate::unit_of_work::outbox::Outbox;
 
 const CHECKING: &str = "checking stored aggregates";
@@ -73,6 +75,10 @@ impl<DB: Backend> Outbox<DB> {
             Scan::<DB>::new(table),
             Section::new(&self.subject(name, &context), "stored aggregates"),
         );
+        let renamed = RenamedKeys {
+            columns: self.inner.store.named_columns(),
+            accepted: &self.inner.accepted_changes,
+        };
         let mut next_log = Instant::now();
         while scan.size > 0 {
             let mut uow = self.begin(context.clone()).await?;
@@ -104,7 +110,7 @@ impl<DB: Backend> Outbox<DB> {
             let (keys, mut causes) = (RefCell::new(KeyComparisons::new(table)), BTreeMap::new());
             for (index, _) in page.roots() {
                 let broken = |text| format!("the rule failed: {text}");
-                let check = || rule(&*page.inspect(kind, index, &keys)?).map_err(broken);
+                let check = || rule(&*page.inspect(kind, index, &keys, &renamed)?).map_err(broken);
                 let checked = catch_unwind(AssertUnwindSafe(check));
                 if let Err(cause) = checked.unwrap_or_else(|_| Err(PANICS.to_owned())) {
                     causes.insert(index, cause);

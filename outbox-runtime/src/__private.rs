@@ -94,7 +94,9 @@ pub use self::key::{
     KeyField, KeyPart, KeyValue, MaybePart, PresentKeyValue, PresentPart, key_with_values,
     write_key,
 };
-pub use self::key_offset::{IdParts, KeyType, KeyTypeDefaults, WithoutOffset, is_with_offset};
+pub use self::key_offset::{
+    IdParts, KeyType, KeyTypeDefaults, WithoutOffset, Wrapper, is_with_offset,
+};
 pub use self::saga::{saga_handler, saga_timeouts};
 pub use self::saga_checks::{
     AddFieldOrCorrelateAttribute, CorrelationField, DeclaredEvent, MethodsOf, NotAnEvent,

@@ -60,22 +60,34 @@ impl<T: ?Sized> KeyType<T> {
     }
 }
 
-macro_rules! wrappers {
-    ($([$($parameter:tt)*] $wrapper:ty;)*) => {$(
-        impl<$($parameter)*> KeyType<$wrapper> {
-            /// The type inside.
-            pub fn __inner(&self) -> KeyType<T> {
-                KeyType(PhantomData)
-            }
-        }
-    )*};
+/// A type that has the text of the value inside.
+pub trait Wrapper {
+    /// The type inside.
+    type Inner: ?Sized;
 }
 
-wrappers! {
-    [T] Option<T>;
-    [T: ?Sized] Box<T>;
-    [T: ?Sized] Arc<T>;
-    [T: ?Sized] &T;
+impl<T> Wrapper for Option<T> {
+    type Inner = T;
+}
+
+impl<T: ?Sized> Wrapper for Box<T> {
+    type Inner = T;
+}
+
+impl<T: ?Sized> Wrapper for Arc<T> {
+    type Inner = T;
+}
+
+impl<T: ?Sized> Wrapper for &T {
+    type Inner = T;
+}
+
+// With a method for each wrapper, rustc would report all of them for a type that has an error.
+impl<T: Wrapper> KeyType<T> {
+    /// The type inside.
+    pub fn __inner(&self) -> KeyType<T::Inner> {
+        KeyType(PhantomData)
+    }
 }
 
 impl<T: TryInto<SystemTime>> KeyType<T> {

@@ -40,8 +40,5 @@ async fn migrate(service: &Service) -> Result<(), Error> {
         refuse(service, vec![change])?;
     }
     service.store.migrate().await?;
-    check(service, Starter::Migration)
-        .await?
-        .store(service)
-        .await
+    check(service, Starter::Migration).await
 }

@@ -23,7 +23,7 @@ use self::history::History;
 use self::names::Program;
 use self::rows::Rows;
 use crate::service::{Service, store_write};
-use crate::store::{Error, ReleaseRow};
+use crate::store::Error;
 
 const CHECKING: &str = "comparing this release with the stored names";
 
@@ -42,33 +42,16 @@ pub(crate) enum Starter {
     App,
 }
 
-/// The names of a release that has passed the check, unless they are stored.
-#[must_use]
-pub(crate) struct Checked(Vec<ReleaseRow>);
-
-impl Checked {
-    /// From now on, this release always starts, and the next one is compared with it.
-    pub(crate) async fn store(self, service: &Service) -> Result<(), Error> {
-        if self.0.is_empty() {
-            return Ok(());
-        }
-        store_write!(
-            service,
-            "storing the names of this release",
-            add_release(&self.0)
-        )
-    }
-}
-
-/// Checks the first start of this program's release. A later start only reads the stored names.
+/// Checks the first start of this program's release, and stores its names. From then on, it always starts, and the next
+/// release is compared with it.
 ///
 /// # Errors
 /// [`Error::ReleaseRefused`], or [`Error::Database`].
-pub(crate) async fn check(service: &Service, starter: Starter) -> Result<Checked, Error> {
+pub(crate) async fn check(service: &Service, starter: Starter) -> Result<(), Error> {
     let program = Program::of(service);
     // A relay or a tool reads no payloads.
     if program.is_empty() {
-        return Ok(Checked(Vec::new()));
+        return Ok(());
     }
     let history = History::read(service).await?;
     let mut new = history.unknown(program.rows());
@@ -80,7 +63,7 @@ pub(crate) async fn check(service: &Service, starter: Starter) -> Result<Checked
         new.extend(mark);
     }
     if new.is_empty() {
-        return Ok(Checked(new));
+        return Ok(());
     }
     let rows = Rows::read(service).await?;
     let mut changes = compare::changes(&history, &program, &rows).await?;
@@ -91,7 +74,11 @@ pub(crate) async fn check(service: &Service, starter: Starter) -> Result<Checked
         changes.extend(outboxes::left_behind(service).await?);
     }
     refuse(service, changes)?;
-    Ok(Checked(new))
+    store_write!(
+        service,
+        "storing the names of this release",
+        add_release(&new)
+    )
 }
 
 /// Fails unless the program accepts each change.

@@ -62,8 +62,8 @@ impl Setup {
         if !problems.is_empty() {
             return Err(AppError::Startup(problems));
         }
-        let release = release::check(&self.service, Starter::App).await;
-        let release = release.map_err(AppError::of_registration)?;
+        let checked = release::check(&self.service, Starter::App).await;
+        checked.map_err(AppError::of_registration)?;
         let pair = BrokerPair::new(self.publisher.as_deref(), self.subscriber.as_deref());
         if pair.publishes_to_database && self.debezium_slot.is_none() {
             self.start_on_database(&pair)
@@ -89,10 +89,6 @@ impl Setup {
             self.announce(&pair).await;
         }
         let serves_own_inbox = pair.serves_own_inbox;
-        release
-            .store(&self.service)
-            .await
-            .map_err(AppError::Database)?;
         warn_about_sagas(&self.service)
             .await
             .map_err(AppError::Database)?;

@@ -100,6 +100,9 @@ async fn migrated_template(connection: &mut PgConnection, options: &PgConnectOpt
     {
         execute(connection, &format!("CREATE DATABASE {draft}")).await;
         outbox.migrate().await.expect("the migration succeeds");
+        // They are the names of the test program that came first.
+        let names = sqlx::raw_sql("DELETE FROM outbox_release").execute(&pool);
+        names.await.expect("the names are deleted");
         pool.close().await;
         execute(
             connection,

@@ -165,7 +165,7 @@ async fn a_new_service_beside_another_one_gets_no_warning() {
 #[ignore = "needs PostgreSQL"]
 async fn an_outbox_stays_used_after_its_events_are_removed() {
     let (pool, url) = shop_in("messaging").await;
-    shop(Outbox::builder("shop", pool.clone())).await;
+    shop(Outbox::builder("shop", pool.clone()).accept_change("second outbox")).await;
     let published = "UPDATE outbox_shard SET position = 1; DELETE FROM outbox_message";
     Postgres::run_sql(&pool, published).await;
     let output = outbox(&format!("shop={url}"), "status").await;

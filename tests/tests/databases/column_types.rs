@@ -126,7 +126,7 @@ async fn create<DB: TestDatabase>(fixture: &Fixture<DB>, columns: &str) {
     fixture.run_sql(&sql).await;
 }
 
-/// Whether a reading that was stored can be loaded.
+/// Whether a reading can be stored and loaded.
 async fn is_loadable<DB: ColumnDb>(fixture: &Fixture<DB>) -> bool {
     let mut reading = Reading {
         id: 1,
@@ -136,7 +136,10 @@ async fn is_loadable<DB: ColumnDb>(fixture: &Fixture<DB>) -> bool {
         root: AggregateRoot::new(),
     };
     let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
-    uow.add(&mut reading).await.unwrap();
+    match uow.add(&mut reading).await {
+        Err(outbox_runtime::Error::Unstorable(_)) => return false,
+        added => added.unwrap(),
+    }
     uow.commit().await.unwrap();
     let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
     let loaded = uow.get::<Reading>(&1).await;

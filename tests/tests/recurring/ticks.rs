@@ -424,6 +424,8 @@ async fn many_schedules_cost_no_more_statements_than_one() {
         running.shutdown().await.unwrap();
         count("outbox_recurring")
     };
+    // The first start also compares the names of the stored events.
+    assert_eq!(statements().await, 6);
     let of_one = statements().await;
     let copy = "INSERT INTO outbox_recurring
         SELECT name || n, expression, time_zone, raises_missed, event_type, schema_version, payload, headers, producer, next_at

@@ -13,7 +13,7 @@ use crate::statement_files::postgres_statements;
 
 /// Parts of statements that the runtime completes, blocks that have no plan, and statements for one row that leave out
 /// arguments of their file.
-const INCOMPLETE: [&str; 17] = [
+const INCOMPLETE: [&str; 18] = [
     "backlogs_prepare",
     "cancel_begin",
     "cancel_call",
@@ -29,6 +29,7 @@ const INCOMPLETE: [&str; 17] = [
     "json_events",
     "json_scheduled",
     "keys_rule",
+    "release_values",
     "request_answer",
     "wal_position",
 ];

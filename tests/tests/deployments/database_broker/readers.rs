@@ -104,7 +104,7 @@ async fn a_second_database_with_the_same_group_gets_nothing<DB: SiteDb>(fixture:
     let process = site.on_database(0);
     let _workers = process.workers().await;
     let staging = Outbox::builder("billing", site.fixture.pool.clone()).prefix("staging_");
-    let staging = staging.build().unwrap();
+    let staging = staging.accept_change("second outbox").build().unwrap();
     staging.migrate().await.unwrap();
     let broker = DatabaseBroker::new(&staging).reading(&process.outboxes[SHOP]);
     let app = App::new(staging)

@@ -331,10 +331,7 @@ async fn a_consumer_without_its_keys_does_not_start<DB: TestDatabase>(shop: Fixt
     announced.await.unwrap();
     assert!(is_refused("move.list").await);
 
-    let meant = Outbox::builder("mailer", mailer.pool.clone());
-    let meant = meant.accept_change("consumer move.list of test").build();
-    let app = both.app(&meant.unwrap(), "move.list");
-    assert_eq!(both.run(app, mailer).await, [0]);
+    assert_eq!(both.run(both.unmoved("move.list"), mailer).await, [0]);
     both.run_moved("move.list").await;
 }
 

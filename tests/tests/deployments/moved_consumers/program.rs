@@ -127,7 +127,10 @@ pub struct Services<DB: TestDatabase> {
 impl<DB: TestDatabase> Services<DB> {
     pub async fn new(shop: Fixture<DB>) -> Self {
         let (pool, url) = DB::create().await;
-        let outbox = Outbox::new("mailer", pool.clone());
+        // Both services run this consumer, where a test needs any.
+        let outbox =
+            Outbox::builder("mailer", pool.clone()).accept_change("consumer move.visits of test");
+        let outbox = outbox.build().unwrap();
         outbox.migrate().await.unwrap();
         Self {
             shop,
@@ -136,7 +139,7 @@ impl<DB: TestDatabase> Services<DB> {
         }
     }
 
-    pub fn app(&self, outbox: &Outbox<DB>, consumer: &'static str) -> App<DB> {
+    fn app(&self, outbox: &Outbox<DB>, consumer: &'static str) -> App<DB> {
         App::new(outbox.clone())
             .broker(DatabaseBroker::new(outbox).reading(&self.shop.outbox))
             .without_table_check::<crate::site::Journal>()
@@ -153,6 +156,13 @@ impl<DB: TestDatabase> Services<DB> {
 
     pub fn moved(&self, consumer: &'static str) -> App<DB> {
         self.app(&self.mailer.outbox, consumer)
+    }
+
+    /// The mailer with a consumer that it takes for its own, without a move.
+    pub fn unmoved(&self, consumer: &'static str) -> App<DB> {
+        let outbox = Outbox::builder("mailer", self.mailer.pool.clone());
+        let outbox = outbox.accept_change(format!("consumer {consumer} of test"));
+        self.app(&outbox.build().unwrap(), consumer)
     }
 
     /// Runs an app until it has passed all events of the shop, and no message waits for an attempt.

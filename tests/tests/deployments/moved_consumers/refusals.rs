@@ -44,7 +44,7 @@ async fn a_consumer_that_runs_or_is_paused_is_refused<DB: TestDatabase>(shop: Fi
     let both = Services::new(shop).await;
     for (app, service) in [
         (both.old("move.letter"), "`test`"),
-        (both.moved("move.letter"), "`mailer`"),
+        (both.unmoved("move.letter"), "`mailer`"),
     ] {
         let app = start(app).await;
         let refusal = both.refusal("move.letter").await;

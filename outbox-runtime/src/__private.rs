@@ -69,7 +69,7 @@ pub use crate::store::trace::trace;
 pub use crate::store::{
     AggregateRows, AsRow, Backend, Change, Child, ChildRow, ChildTable, Children, Collection,
     ColumnNames, ColumnRole, ColumnTypes, CompositeId, CustomAggregate, CustomPersistence,
-    EnumLabels, GeneratedId, IdPart, IdSource, Nodes, Output, Persist, RowLock, Table,
+    EnumLabels, EnumNumbers, GeneratedId, IdPart, IdSource, Nodes, Output, Persist, RowLock, Table,
     TableMapping, UniqueKey, ValueObject, ValueObjectRow, Values, Variants, add_nodes, load_mapped,
     renamed,
 };

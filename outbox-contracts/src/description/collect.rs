@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::{iter, slice};
 
 use outbox_runtime::__private::facts::{
-    self, AggregateFacts, CallFacts, ColumnFacts, EventFacts, HandlerFacts, NumberFacts, SagaFacts,
+    self, AggregateFacts, CallFacts, ColumnFacts, EnumNumbers, EventFacts, HandlerFacts, SagaFacts,
     SkippedFacts, StateFacts,
 };
 use outbox_runtime::__private::{
@@ -28,7 +28,7 @@ impl Description {
         let app = &self.app;
         let enums = self.enums();
         let numbered = BTreeMap::from_iter(
-            all::<NumberFacts>()
+            all::<EnumNumbers>()
                 .filter(|one| self.has(one.path))
                 .map(numbers),
         );
@@ -89,7 +89,7 @@ impl Description {
                 .map(|one| one.path)
                 .chain(all::<AggregateFacts>().map(|one| one.path))
                 .chain(all::<EnumLabels>().map(|one| (one.rust_type)()))
-                .chain(all::<NumberFacts>().map(|one| one.path))
+                .chain(all::<EnumNumbers>().map(|one| one.path))
                 .chain(HandlerRegistration::all().map(|one| one.function));
             !paths.any(|path| is_in(modules, path))
         };
@@ -267,7 +267,7 @@ fn names(names: &[&str]) -> Names {
     names.iter().map(|&name| name.to_owned()).collect()
 }
 
-fn numbers(facts: &NumberFacts) -> (Numbers, String) {
+fn numbers(facts: &EnumNumbers) -> (Numbers, String) {
     let variants = facts.numbers.iter();
     let numbers = variants.map(|&(name, number)| (name.to_owned(), number));
     let name = facts.path.rsplit("::").next().unwrap_or_default();

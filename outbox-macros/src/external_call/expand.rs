@@ -82,6 +82,7 @@ pub(super) fn expand(call: &ExternalCall, runtime: &RuntimePath) -> TokenStream 
                     spacing: #spacing,
                     send: #send,
                     check_answer: |__json| __CODEC.check(__json),
+                    trace: __CODEC.trace,
                     states: __states,
                 };
             }

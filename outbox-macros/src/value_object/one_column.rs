@@ -5,7 +5,7 @@ use quote::{quote, quote_spanned};
 use syn::{Ident, Type};
 
 use crate::item::{error_span, unraw};
-use crate::output::{describe, register};
+use crate::output::register;
 use crate::runtime_path::RuntimePath;
 
 use super::variants::Variant;
@@ -88,10 +88,14 @@ pub(super) fn integers(
         quote_spanned!(error_span(name.span())=> ::core::assert!(#ident::#name as #stored as #wide == #ident::#name as #wide, #message);)
     });
     code.extend(quote!(const _: () = { #(#checks)* };));
-    code.extend(describe(runtime, &unraw(ident), |path| {
-        let texts = names.iter().map(|name| unraw(name));
-        quote!(NumberFacts { path: #path, numbers: &[#((#texts, #ident::#names as #wide)),*] })
-    }));
+    let (name, texts) = (unraw(ident), names.iter().map(|name| unraw(name)));
+    let numbers = quote! {
+        #runtime::EnumNumbers {
+            path: ::core::concat!(::core::module_path!(), "::", #name),
+            numbers: &[#((#texts, #ident::#names as #wide)),*],
+        }
+    };
+    code.extend(register(runtime, numbers));
     code
 }
 

@@ -9,6 +9,7 @@ use crate::handler::{
     Answer, CallError, CallRegistration, HandlerError, Lookup, Refusal, RequestError, RequestResult,
 };
 use crate::store::commit::storable;
+use crate::store::trace::{Trace, trace};
 
 /// An external call for the event `E`.
 #[diagnostic::on_unimplemented(
@@ -50,8 +51,7 @@ impl<T: Serialize + DeserializeOwned> StorableAnswer for T {
             Ok(json)
         },
         decode: InvalidValue::read_json,
-        #[cfg(feature = "event-versions")]
-        trace: super::facts::trace::<T>,
+        trace: trace::<T>,
     };
 }
 
@@ -60,8 +60,7 @@ pub struct AnswerCodec<T> {
     encode: fn(&T, Equality<T>) -> Result<String, BoxDynError>,
     decode: fn(&str) -> Result<T, InvalidValue>,
     /// Finds the fields of the answer.
-    #[cfg(feature = "event-versions")]
-    pub trace: super::facts::Trace,
+    pub trace: Trace,
 }
 
 impl<T> AnswerCodec<T> {

@@ -17,6 +17,7 @@ pub use crate::app::facts::{AppFacts, ScheduleFacts, TenantFacts};
 use crate::domain::{DomainEvent, Message};
 use crate::handler::HandlerRegistration;
 use crate::saga::definition::{Method, On, Saga, SagaRegistration};
+pub use crate::store::EnumNumbers;
 pub use crate::store::trace::{Expected, LAST, Stop, Trace, trace};
 use crate::store::{AggregateRegistration, Backend, Collection, Table, Variants};
 
@@ -83,12 +84,6 @@ pub struct CallFacts {
     pub answer: Trace,
 }
 
-/// An enum with an integer in `stored_as`.
-pub struct NumberFacts {
-    pub path: &'static str,
-    pub numbers: &'static [(&'static str, i128)],
-}
-
 /// The path of an aggregate or an entity, and its fields with `skip`.
 pub struct SkippedFacts(pub &'static str, pub &'static [&'static str]);
 
@@ -147,7 +142,6 @@ inventory::collect!(EventFacts);
 inventory::collect!(AggregateFacts);
 inventory::collect!(HandlerFacts);
 inventory::collect!(CallFacts);
-inventory::collect!(NumberFacts);
 inventory::collect!(SkippedFacts);
 inventory::collect!(StateFacts);
 inventory::collect!(SagaFacts);

@@ -7,6 +7,7 @@ use super::call_error::CallError;
 use super::failure::HandlerError;
 use super::state::{StateRequirement, States};
 use crate::domain::{InvalidValue, Message, Metadata};
+use crate::store::trace::Trace;
 
 type BoxError = Box<dyn StdError + Send + Sync>;
 
@@ -90,6 +91,8 @@ pub struct CallRegistration {
     pub send: Request,
     /// Checks that JSON is a valid answer.
     pub check_answer: fn(&str) -> Result<(), InvalidValue>,
+    /// Finds the keys of an answer.
+    pub trace: Trace,
     /// Returns the states that the function needs.
     pub states: fn() -> Vec<StateRequirement>,
 }

@@ -1,17 +1,18 @@
 //! Compares the names of this program with those of its earlier release.
 
+use std::collections::BTreeMap;
+
 use super::history::History;
 use super::names::{Declared, Event, Handler, Program, Saga};
-use super::rows::{Rows, failure};
+use super::rows::{Rows, failure, unknown_version, with_new_version};
 use super::{CHECKING, Change, consumers};
 use crate::handler::{EventRegistration, HandlerRegistration};
 use crate::saga::definition::SagaRegistration;
 use crate::service::store_read;
-use crate::store::{Error, Lost, NamedColumn, PIVOT, SAGA_PLACE, Shape};
+use crate::store::{Error, NamedColumn, PIVOT, SAGA_PLACE, Shape};
 
 /// Maximum number of running sagas to check.
 const MAX_SAGAS: i64 = 100_000;
-const NEW_VERSION: &str = "increase `version`, and keep the former type with `upcast_from`";
 
 /// The changes for which the service has rows.
 pub(super) async fn changes(
@@ -46,6 +47,9 @@ pub(super) async fn changes(
             if let Some(old) = declared.columns.get(&column.name) {
                 found.column(old, column).await?;
             }
+        }
+        for (path, old) in &declared.numbers {
+            found.numbers(path, old);
         }
         for (name, old) in &declared.sagas {
             found.saga(name, old).await?;
@@ -96,7 +100,7 @@ impl<'a> Comparison<'a> {
         {
             self.changes.push(Change {
                 id: format!("payloads of {name}"),
-                text: format!("waiting events `{name}` can't be decoded: {reason}; {NEW_VERSION}"),
+                text: format!("stored events `{name}` can't be decoded: {reason}"),
             });
         }
         let is_newest = |one: &&Declared| one.event(name, version.saturating_add(1)).is_none();
@@ -126,10 +130,20 @@ impl<'a> Comparison<'a> {
             let harm = "the stored keys don't match, and events would take effect twice";
             (self.if_had).push((event, Change::key(name, &old.key, new.key_text, harm)));
         }
-        if let Some(call) = new
-            .after
-            .filter(|call| !old.call.is_empty() && call.name != old.call)
-        {
+        let Some(call) = new.after.filter(|_| !old.call.is_empty()) else {
+            return;
+        };
+        let answer = Shape::of_type(call.trace);
+        let mut renamed = old.answer.lost_in(&answer);
+        renamed.retain(|one| one.successor.is_some() && call.name == old.call);
+        let change = |one| {
+            (
+                event,
+                Change::of_name("the answer of the call", call.name, one),
+            )
+        };
+        self.if_had.extend(renamed.iter().map(change));
+        if call.name != old.call {
             let (old, new) = (&old.call, call.name);
             let text = format!(
                 "the external call `{old}` of the consumer `{name}` is now `{new}`, so a request could be sent again, \
@@ -137,6 +151,24 @@ impl<'a> Comparison<'a> {
             );
             let id = format!("call {old}");
             self.if_had.push((event, Change { id, text }));
+        }
+    }
+
+    fn numbers(&mut self, path: &str, old: &BTreeMap<String, i128>) {
+        let new = self
+            .program
+            .declared()
+            .filter_map(|one| one.numbers.get(path));
+        for (variant, new) in new.flatten() {
+            if let Some(old) = old.get(variant).filter(|&old| old != new) {
+                self.changes.push(Change {
+                    id: format!("number {old} of {path}::{variant}"),
+                    text: format!(
+                        "the number of `{path}::{variant}` changes from {old} to {new}, so stored rows would be misread; \
+                         keep {old}"
+                    ),
+                });
+            }
         }
     }
 
@@ -150,8 +182,9 @@ impl<'a> Comparison<'a> {
             let is_hidden = lost.successor.is_some() && self.rows.service.tenants.is_some();
             let quoted = serde_json::Value::from(lost.name).to_string();
             if is_hidden || !self.rows.values(column, &quoted).await?.is_empty() {
-                self.changes
-                    .push(Change::of_name("the column", name, &lost));
+                let attribute = column.decode.map_or("value_object", |_| "serde");
+                let change = Change::of_name_in(attribute, "the column", name, &lost);
+                self.changes.push(change);
             }
         }
         let Some(decode) = column.decode.filter(|_| self.changes.len() == count) else {
@@ -203,11 +236,10 @@ impl<'a> Comparison<'a> {
             .filter(|one| one.place == SAGA_PLACE && one.name == name);
         let decode = own.decode;
         let state = states.find_map(|one| match own.decodes(one.version) {
-            true => failure(|| decode(one.version, &one.json)),
-            false => Some(format!("it has version {}", one.version)),
+            true => failure(|| decode(one.version, &one.json)).map(with_new_version),
+            false => Some(unknown_version(one.version)),
         });
-        let state =
-            state.map(|reason| format!("their state can't be decoded: {reason}; {NEW_VERSION}"));
+        let state = state.map(|reason| format!("their state can't be decoded: {reason}"));
         let mut lost = old.state.lost_in(&new.state);
         lost.retain(|one| one.successor.is_some() && old.versions.1 == new.versions.1);
         let renamed = lost
@@ -239,56 +271,4 @@ fn is_other_key(old: &str, new: &str, prefix: &str, fields: &[&str]) -> bool {
     let is_equal =
         before.len() == after.len() && before.iter().zip(&after).enumerate().all(is_same);
     !(is_equal || old.is_empty() || new.is_empty())
-}
-
-impl Change {
-    pub(super) fn event(old: &str, new: Option<&str>) -> Self {
-        let text = match new {
-            Some(new) => format!(
-                "the event `{old}` is now `{new}`, so stored events would get no handler, and other services no new \
-                 ones; write `name = {old:?}` in `#[domain_event]`"
-            ),
-            None => format!(
-                "this release lacks the event `{old}`, so the waiting ones would be lost; keep its type and its handlers, \
-                 after a rename with `name = {old:?}`"
-            ),
-        };
-        let id = format!("event {old}");
-        Self { id, text }
-    }
-
-    pub(super) fn aggregate(old: &str, new: &str) -> Self {
-        Self {
-            id: format!("aggregate {old}"),
-            text: format!(
-                "the aggregate `{old}` is now `{new}`, so its new events could overtake stored ones; write \
-                 `type_name = {old:?}` in `#[aggregate]`"
-            ),
-        }
-    }
-
-    /// A key or a variant of `owner`. `place` says what that is.
-    pub(super) fn of_name(place: &str, owner: &str, lost: &Lost<'_>) -> Self {
-        let (kind, name, path) = (lost.kind(), lost.name, &lost.path);
-        let new = lost
-            .successor
-            .map(|new| format!(", and has the new {kind} `{new}`"));
-        Self {
-            id: lost.id(owner),
-            text: format!(
-                "{place} `{owner}` lacks the stored {kind} `{path}`{}, so stored values would be misread; keep it, after a \
-                 rename with `rename = {name:?}`",
-                new.unwrap_or_default()
-            ),
-        }
-    }
-
-    fn key(owner: &str, old: &str, new: &str, harm: &str) -> Self {
-        Self {
-            id: format!("key {old} of {owner}"),
-            text: format!(
-                "the key of `{owner}` changes from `{old}` to `{new}`, so {harm}; keep `{old}`"
-            ),
-        }
-    }
 }

@@ -4,6 +4,7 @@ use super::history::History;
 use super::names::{Declared, Program};
 use super::{Change, refuse};
 use crate::handler::HandlerRegistration;
+use crate::saga::definition::SagaRegistration;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::service::Service;
 use crate::store::{ConsumerList, Error, HandlerKey};
@@ -88,11 +89,15 @@ fn changes(list: &ConsumerList, pairs: Pairs<'_>) -> Vec<Change> {
             list.names.shown(&old.consumer),
             new.consumer,
         );
+        let or_rename = match SagaRegistration::all().any(|saga| saga.name == new) {
+            true => String::new(),
+            false => format!(", or add `renamed_from = {old:?}`"),
+        };
         Change {
             id: format!("consumer {old}"),
             text: format!(
                 "the consumer `{new}` handles `{event}` in the place of `{old}`, whose keys it lacks, so events would take \
-                 effect twice; write `consumer = {old:?}`, or add `renamed_from = {old:?}`"
+                 effect twice; write `consumer = {old:?}`{or_rename}"
             ),
         }
     };

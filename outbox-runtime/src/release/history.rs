@@ -9,7 +9,7 @@ use super::CHECKING;
 use super::names::{Declared, Program};
 use crate::handler::HandlerRegistration;
 use crate::service::{Service, store_read};
-use crate::store::{Error, ReleaseRow};
+use crate::store::{Error, ReleaseRow, Shape};
 
 /// The stored rows, the newest first.
 pub(super) struct History(Vec<Stored>);
@@ -74,5 +74,20 @@ impl History {
         let latest = self.0.iter().filter(|one| one.is_latest);
         let earlier = latest.filter(|one| is_changed(one) || is_replaced(one));
         earlier.map(|one| &one.declared).collect()
+    }
+}
+
+impl Service {
+    /// The columns with names of all stored releases. There are none before the migration.
+    pub(crate) async fn stored_columns(&self) -> Result<Vec<(String, Shape)>, Error> {
+        match History::read(self).await {
+            Ok(history) => Ok(history
+                .0
+                .into_iter()
+                .flat_map(|one| one.declared.columns)
+                .collect()),
+            Err(error) if error.is_transient() => Err(error),
+            Err(_) => Ok(Vec::new()),
+        }
     }
 }

@@ -4,9 +4,10 @@
 //! - `history.rs` has those of earlier starts, and decides which of them belong to this program.
 //! - `compare.rs` finds the differences, and `consumers.rs` those of the list of consumers. `upgrade.rs` uses the waiting
 //!   events where no release has stored its names.
-//! - `rows.rs` finds out whether a stored row needs a name.
+//! - `rows.rs` finds out whether a stored row needs a name, and `change.rs` has the texts of the error.
 //! - `outboxes.rs` finds the tables that another schema or prefix would leave behind.
 
+mod change;
 mod compare;
 mod consumers;
 mod history;
@@ -16,24 +17,15 @@ mod outboxes;
 mod rows;
 mod upgrade;
 
-use std::collections::BTreeMap;
-
+pub(crate) use self::change::{Change, refuse};
 pub(crate) use self::consumers::check_consumers;
 use self::history::History;
 use self::names::Program;
 use self::rows::Rows;
 use crate::service::{Service, store_write};
-use crate::store::Error;
+use crate::store::{Error, ReleaseRow};
 
 const CHECKING: &str = "comparing this release with the stored names";
-
-/// A difference with which a release would misread stored data.
-pub(crate) struct Change {
-    /// The argument of `accept_change`.
-    pub(crate) id: String,
-    /// What has changed, its consequence, and how to keep the stored name.
-    pub(crate) text: String,
-}
 
 /// Who starts a release.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -48,10 +40,26 @@ pub(crate) enum Starter {
 /// # Errors
 /// [`Error::ReleaseRefused`], or [`Error::Database`].
 pub(crate) async fn check(service: &Service, starter: Starter) -> Result<(), Error> {
+    let new = check_only(service, starter).await?;
+    if new.is_empty() {
+        return Ok(());
+    }
+    store_write!(
+        service,
+        "storing the names of this release",
+        add_release(&new)
+    )
+}
+
+/// Like [`check`], and returns the rows to store.
+pub(crate) async fn check_only(
+    service: &Service,
+    starter: Starter,
+) -> Result<Vec<ReleaseRow>, Error> {
     let program = Program::of(service);
     // A relay or a tool reads no payloads.
     if program.is_empty() {
-        return Ok(());
+        return Ok(Vec::new());
     }
     let history = History::read(service).await?;
     let mut new = history.unknown(program.rows());
@@ -63,7 +71,7 @@ pub(crate) async fn check(service: &Service, starter: Starter) -> Result<(), Err
         new.extend(mark);
     }
     if new.is_empty() {
-        return Ok(());
+        return Ok(new);
     }
     let rows = Rows::read(service).await?;
     let mut changes = compare::changes(&history, &program, &rows).await?;
@@ -73,23 +81,5 @@ pub(crate) async fn check(service: &Service, starter: Starter) -> Result<(), Err
     if history.is_empty() && !rows.is_used().await? {
         changes.extend(outboxes::left_behind(service).await?);
     }
-    refuse(service, changes)?;
-    store_write!(
-        service,
-        "storing the names of this release",
-        add_release(&new)
-    )
-}
-
-/// Fails unless the program accepts each change.
-pub(crate) fn refuse(service: &Service, changes: Vec<Change>) -> Result<(), Error> {
-    let mut changes = BTreeMap::from_iter(changes.into_iter().rev().map(|one| (one.id, one.text)));
-    changes.retain(|id, _| !service.accepted_changes.contains(id));
-    let changes = Vec::from_iter(changes.into_iter().map(|(id, text)| {
-        format!("{text}. If you mean the change, add `.accept_change({id:?})` to `Outbox::builder`")
-    }));
-    match changes.is_empty() {
-        true => Ok(()),
-        false => Err(Error::ReleaseRefused { changes }),
-    }
+    refuse(service, changes).map(|()| new)
 }

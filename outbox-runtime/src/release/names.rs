@@ -11,7 +11,7 @@ use crate::handler::{EventRegistration, HandlerRegistration, RaisedEvents};
 use crate::saga::definition::SagaRegistration;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::service::Service;
-use crate::store::{NamedColumn, ReleaseRow, Shape};
+use crate::store::{EnumNumbers, NamedColumn, ReleaseRow, Shape};
 
 /// The names that one crate declares.
 #[derive(Default, Serialize, Deserialize)]
@@ -24,6 +24,8 @@ pub(super) struct Declared {
     pub(super) handlers: BTreeSet<Handler>,
     /// The columns with JSON or labels, as `table.column`.
     pub(super) columns: BTreeMap<String, Shape>,
+    /// The number of each variant, by the path of its enum.
+    pub(super) numbers: BTreeMap<String, BTreeMap<String, i128>>,
     pub(super) sagas: BTreeMap<String, Saga>,
 }
 
@@ -45,6 +47,7 @@ pub(super) struct Handler {
     pub(super) key: String,
     /// The name of the external call, or empty.
     pub(super) call: String,
+    pub(super) answer: Shape,
 }
 
 #[derive(PartialEq, Eq, Serialize, Deserialize)]
@@ -84,6 +87,14 @@ impl Program {
         }
         for one in HandlerRegistration::all() {
             program.crate_of(one.function).add_handler(one);
+        }
+        for one in inventory::iter::<EnumNumbers> {
+            let numbers = one
+                .numbers
+                .iter()
+                .map(|&(name, number)| (name.to_owned(), number));
+            let all = &mut program.crate_of(one.path).numbers;
+            all.insert(one.path.to_owned(), numbers.collect());
         }
         for one in service.store.named_columns() {
             let columns = &mut program.crate_of(one.rust_type).columns;
@@ -164,6 +175,10 @@ impl Declared {
                 versions: one.versions,
                 key: one.key_text.to_owned(),
                 call: one.after.map_or("", |call| call.name).to_owned(),
+                answer: one
+                    .after
+                    .map(|call| Shape::of_type(call.trace))
+                    .unwrap_or_default(),
             });
         } else if let Some(saga) = SagaRegistration::all().find(|saga| saga.name == one.consumer) {
             let timeouts = saga.timeouts.iter();

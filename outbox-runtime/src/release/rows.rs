@@ -1,27 +1,32 @@
 //! The stored rows that can need a name.
 
-use std::panic::catch_unwind;
+use std::panic::{UnwindSafe, catch_unwind};
 
 use super::CHECKING;
-use crate::error::error_text;
+use crate::domain::DecodeError;
 use crate::handler::HandlerRegistration;
 use crate::service::{Service, store_read};
-use crate::store::{ConsumerList, Error, NamedColumn, WaitingEvent};
+use crate::store::{ConsumerList, Error, NamedColumn, SampledEvent};
 
 /// What a first start reads once, and the service for further questions.
 pub(super) struct Rows<'a> {
     pub(super) service: &'a Service,
     pub(super) list: ConsumerList,
     /// Samples of each type and version.
-    pub(super) waiting: Vec<WaitingEvent>,
+    pub(super) waiting: Vec<SampledEvent>,
+    /// The newest event of each type and version. The running release raises more of them.
+    recent: Vec<SampledEvent>,
 }
 
 impl<'a> Rows<'a> {
     pub(super) async fn read(service: &'a Service) -> Result<Self, Error> {
+        let events = store_read!(service, CHECKING, sampled_events())?;
+        let (waiting, recent) = events.into_iter().partition(|one| one.is_waiting);
         Ok(Self {
             service,
             list: store_read!(service, CHECKING, consumer_list())?,
-            waiting: store_read!(service, CHECKING, sampled_events())?,
+            waiting,
+            recent,
         })
     }
 
@@ -39,23 +44,21 @@ impl<'a> Rows<'a> {
         Ok(self.waits(event) || store_read!(self.service, CHECKING, has_had_event(event))?)
     }
 
-    /// Why a handler can't decode a waiting event. A parked one can have failed for that reason in each release.
+    /// Why a handler can't decode a waiting or recent event, and the remedy. A parked one can have failed for that reason in each release.
     pub(super) fn undecodable(&self, event: &str) -> Option<String> {
         let handlers =
             Vec::from_iter(HandlerRegistration::all().filter(|one| one.event_type == event));
-        let mut waiting = self.waiting.iter().filter(|one| one.event_type == event);
-        waiting.find_map(|one| {
-            let mut accepting = handlers
-                .iter()
-                .filter(|own| own.accepts(one.version))
-                .peekable();
-            if accepting.peek().is_none() && !handlers.is_empty() {
-                return Some(format!("no handler accepts version {}", one.version));
+        let all = self.waiting.iter().chain(&self.recent);
+        all.filter(|one| one.event_type == event).find_map(|one| {
+            let accepting = || handlers.iter().filter(|own| own.accepts(one.version));
+            if one.is_waiting && !handlers.is_empty() && accepting().next().is_none() {
+                return Some(unknown_version(one.version));
             }
             let payload = one.payload.as_deref().filter(|_| !one.is_parked)?;
-            accepting
-                .map(|own| own.decode)
-                .find_map(|decode| failure(|| decode(one.version, payload)))
+            let mut decoders = accepting().map(|own| own.decode);
+            let reason =
+                decoders.find_map(|decode| failure(|| decode(one.version, payload).map_err(cause)));
+            reason.map(with_new_version)
         })
     }
 
@@ -73,11 +76,29 @@ impl<'a> Rows<'a> {
 }
 
 /// The error of a decoder, without values.
-pub(super) fn failure<E: std::error::Error + 'static>(
-    decode: impl FnOnce() -> Result<(), E> + std::panic::UnwindSafe,
+pub(super) fn failure<E: ToString>(
+    decode: impl FnOnce() -> Result<(), E> + UnwindSafe,
 ) -> Option<String> {
     match catch_unwind(decode) {
-        Ok(result) => Some(error_text::of_error(&result.err()?)),
+        Ok(result) => Some(result.err()?.to_string()),
         Err(_) => Some("its `Deserialize` or its upcast panics".to_owned()),
     }
+}
+
+fn cause(error: DecodeError) -> String {
+    match error {
+        DecodeError::Payload { source, .. } => source.to_string(),
+        error => error.to_string(),
+    }
+}
+
+pub(super) fn with_new_version(reason: String) -> String {
+    reason + "; increase `version`, and keep the former type with `upcast_from`"
+}
+
+pub(super) fn unknown_version(version: u32) -> String {
+    format!(
+        "this release lacks version {version}; keep its type, and name it in `upcast_from` unless a newer release has \
+         written it"
+    )
 }

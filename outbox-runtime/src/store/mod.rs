@@ -116,14 +116,14 @@ pub(crate) use log::wal::{SlotState, WalSetup, WalStore};
 pub(crate) use log::writers::Writer;
 pub(crate) use log::writers::{Snapshot, TransactionId, Writers};
 pub(crate) use mapping::IdQuery;
-pub use mapping::column_types::{ColumnMismatch, ColumnType, ColumnTypes, EnumLabels};
+pub use mapping::column_types::{ColumnMismatch, ColumnType, ColumnTypes, EnumLabels, EnumNumbers};
 pub use mapping::persist::{Change, CustomPersistence, Persist, RowLock, Stores};
 pub(crate) use mapping::shape::{Lost, Shape};
 pub(crate) use mapping::trace;
 pub(crate) use mapping::{
     AggregateKind, AnyAggregate, BoxedAggregate, EntityWrites, Facts, IdQueries, IdRows,
-    IdStatement, IdValue, JsonType, KeyComparisons, LoadedRows, MissedKey, RenamedKeys, Save, Scan,
-    TableFacts, add_column, create_statements, downcast, downcast_all, erase_ids, table_of,
+    IdStatement, IdValue, JsonType, KeyComparisons, LoadedRows, MissedKey, Save, Scan, TableFacts,
+    add_column, create_statements, downcast, downcast_all, erase_ids, table_of,
 };
 pub use mapping::{
     AggregateRegistration, AggregateRows, AsRow, Child, ChildRow, ChildTable, Children, Collection,
@@ -162,7 +162,7 @@ pub(crate) use upkeep::keys::{KeyPage, KeyRange, KeyRule};
 pub use upkeep::lease::{HealthReport, LeaseStore, RelayReport, Renewal, Role, UsedList};
 pub(crate) use upkeep::migration::missing_migrations;
 pub use upkeep::migration::{Applied, Migration, MigrationStore};
-pub(crate) use upkeep::releases::{DecodeJson, NamedColumn, ReleaseRow, WaitingEvent};
+pub(crate) use upkeep::releases::{DecodeJson, NamedColumn, ReleaseRow, SampledEvent};
 pub(crate) use upkeep::retention::{RemovalRequest, RemovalResult, RetentionStore, RetentionTable};
 pub(crate) use upkeep::settings::{BrokerKind, RetentionRow};
 #[cfg(feature = "testing")]

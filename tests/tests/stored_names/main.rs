@@ -7,7 +7,7 @@ use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
 use outbox_tests::{Fixture, Log, on_each_database};
 
-use self::program::{Db, Stay, add_release, book, outbox, rewrite, run_once, stage, start};
+use self::program::{Db, NAMES, Stay, add_release, book, outbox, rewrite, run_once, stage, start};
 
 on_each_database!(
     #[ci(all)]
@@ -40,7 +40,7 @@ type Change = (
 );
 
 #[rustfmt::skip]
-const DANGEROUS: [Change; 14] = [
+const DANGEROUS: [Change; 16] = [
     ("fees", "charges", Some(CONSUMER), "consumer charges"),
     ("confirm", "inform", None, "call inform"),
     ("stay.booked", "stay.made", Some(("outbox_message", "event_type")), "event stay.made"),
@@ -49,6 +49,8 @@ const DANGEROUS: [Change; 14] = [
     ("percent", "discount", None, "field discount of stay.booked"),
     ("language", "locale", Some(SCHEDULED), "field locale of review.due"),
     ("floor", "storey", Some(WISHES), "field storey of stays.wishes"),
+    ("ticket", "voucher", None, "field voucher of confirm"),
+    (":71", ":70", None, "number 70 of stored_names::program::Season::Low"),
     ("Half", "Semi", Some(("stays", "board")), "variant Semi of stays.board"),
     (":fee", ":v1", None, "key {event.stay}:v1 of fees"),
     ("{event.stay}:fee", "{event.percent}:fee", None, "key {event.percent}:fee of fees"),
@@ -79,9 +81,8 @@ const HARMLESS: [(&str, &str); 10] = [
 fn ids(refusal: impl ToString) -> Vec<String> {
     let text = refusal.to_string();
     let calls = text.split(".accept_change(\"").skip(1);
-    calls
-        .map(|rest| rest.split('"').take(1).collect())
-        .collect()
+    let id = |rest: &str| rest.split('"').take(1).collect();
+    calls.map(id).collect()
 }
 
 async fn a_dangerous_change_is_refused_until_it_is_accepted<DB: Db>(fixture: Fixture<DB>) {
@@ -92,6 +93,7 @@ async fn a_dangerous_change_is_refused_until_it_is_accepted<DB: Db>(fixture: Fix
         assert!(matches!(refusal, Error::ReleaseRefused { .. }), "{refusal}");
         assert_eq!(ids(&refusal), [id], "{refusal}");
         assert_eq!(ids(start(&fixture.outbox).await.unwrap_err()), [id]);
+        assert_eq!(ids(fixture.outbox.check_stored().await.unwrap()), [id]);
         assert_eq!(fixture.number(RELEASES).await, 2);
         outbox(&fixture, &[id]).migrate().await.unwrap();
         fixture.outbox.migrate().await.unwrap();
@@ -107,7 +109,14 @@ async fn a_dangerous_change_is_refused_until_it_is_accepted<DB: Db>(fixture: Fix
         }
     }
 
-    // Required fields that the stored rows lack.
+    // Required fields that the stored rows lack. The booking is handled, but the running release raises more.
+    let booked = ("outbox_message", "payload");
+    rewrite(&fixture, booked, "stay", "unknown").await;
+    check(
+        &names.replace(r#","stay":["i64",{}]"#, ""),
+        "payloads of stay.booked",
+    )
+    .await;
     rewrite(&fixture, SCHEDULED, "guest", "unknown").await;
     check(
         &names.replace(r#""guest":["i64",{}],"#, ""),
@@ -235,4 +244,10 @@ async fn the_check_of_rows_finds_a_renamed_key<DB: Db>(fixture: Fixture<DB>) {
     assert_eq!(ids(report), ["field storey of stays.wishes"]);
     let both = ["field storey of stays.wishes", "field view of stays.wishes"];
     assert!(check(&both).await.is_ok());
+
+    // A release with these keys has started, so this one has only removed them.
+    let [names] = fixture.texts(NAMES).await.try_into().unwrap();
+    let keys = r#""view":["i64",{}],"storey":["i64",{}],"floor":"#;
+    add_release(&fixture, OWN, &names.replace(r#""floor":"#, keys)).await;
+    assert!(check(&[]).await.is_ok());
 }

@@ -4,10 +4,11 @@ use std::time::Duration;
 
 use outbox_runtime::app::{AppError, RunningApp};
 use outbox_runtime::prelude::*;
-use outbox_runtime::{Call, CallError};
+use outbox_runtime::{Answer, Call, CallError};
 use outbox_tests::{Fixture, TestDatabase, consumer_options, quick};
 use serde::{Deserialize, Serialize};
 
+pub const NAMES: &str = "SELECT declared FROM outbox_release WHERE crate_name = 'stored_names'";
 pub const YEAR: Duration = Duration::from_hours(365 * 24);
 
 #[domain_event(version = 1, name = "stay.booked", key = "{stay}:booked")]
@@ -55,8 +56,29 @@ async fn book_fee<DB: Backend>(_: &Booked, _: &mut UnitOfWork<'_, DB>) -> Result
     Ok(())
 }
 
-#[external_call(name = "confirm", on_unknown = repeat, handler(consumer = "mails", key = "{message_id}"))]
-async fn confirm(_: &Booked, _: &Call) -> Result<(), CallError> {
+#[derive(Serialize, Deserialize)]
+pub struct Receipt {
+    ticket: Option<i64>,
+}
+
+#[value_object(stored_as = i32)]
+#[derive(Clone, Copy)]
+pub enum Season {
+    Low = 71,
+    High = 72,
+}
+
+#[external_call(name = "confirm", on_unknown = repeat)]
+async fn confirm(_: &Booked, _: &Call) -> Result<Receipt, CallError> {
+    Ok(Receipt { ticket: Some(7) })
+}
+
+#[idempotent_handler(consumer = "mails", key = "{message_id}", after = confirm)]
+async fn confirmed<DB: Backend>(
+    _: &Booked,
+    _: &mut UnitOfWork<'_, DB>,
+    _: Answer<Receipt>,
+) -> Result<()> {
     Ok(())
 }
 
@@ -130,8 +152,7 @@ pub async fn run_once<DB: Db>(fixture: &Fixture<DB>) -> String {
     let app = start(&fixture.outbox).await.unwrap();
     (fixture.wait_for("SELECT count(*) FROM inbox_message", 3)).await;
     app.shutdown().await.unwrap();
-    let names = "SELECT declared FROM outbox_release WHERE crate_name = 'stored_names'";
-    let [names] = fixture.texts(names).await.try_into().unwrap();
+    let [names] = fixture.texts(NAMES).await.try_into().unwrap();
     names
 }
 

@@ -14,6 +14,8 @@ use futures_util::future::BoxFuture;
 use self::payloads::Program;
 use crate::domain::{Aggregate, Isolation, MessageContext};
 use crate::error::error_text;
+use crate::release::{self, Starter};
+use crate::service::Service;
 use crate::store::{AggregateRegistration, Backend, CustomAggregate, Error, classify};
 use crate::unit_of_work::{CheckReport, Outbox, Section};
 
@@ -142,7 +144,24 @@ impl<'a, DB: Backend> StoredCheck<'a, DB> {
             }
         }
         sections.extend(waiting::check(&self.outbox.inner, &program).await?);
+        sections.extend(refused_changes(&self.outbox.inner).await?);
         Ok(CheckReport { sections })
+    }
+}
+
+/// Reports why the first start of this release would be refused. Tables that are not yet migrated can't tell.
+async fn refused_changes(service: &Service) -> Result<Option<Section>, Error> {
+    match release::check_only(service, Starter::Migration).await {
+        Err(Error::ReleaseRefused { changes }) => {
+            let mut section = Section::new("outbox_release", "changed names");
+            for change in changes {
+                section.checked += 1;
+                section.add(change, 1, None);
+            }
+            Ok(Some(section))
+        }
+        Err(error) if error.is_transient() => Err(error),
+        _ => Ok(None),
     }
 }
 

@@ -98,6 +98,17 @@ pub struct EnumLabels {
 
 inventory::collect!(EnumLabels);
 
+/// An enum with an integer in `stored_as`.
+#[derive(Debug)]
+pub struct EnumNumbers {
+    /// The path of the type.
+    pub path: &'static str,
+    /// The name and the number of each variant.
+    pub numbers: &'static [(&'static str, i128)],
+}
+
+inventory::collect!(EnumNumbers);
+
 /// A column whose type does not match its field.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ColumnMismatch {

@@ -11,13 +11,13 @@ use super::child::{Children, Collection};
 use super::erased::{AggregateKind, BoxedAggregate, IdValue, downcast_all, erase_ids};
 use super::node::{Element, Node, RootNode};
 use super::output::Output;
-use super::renamed_keys::RenamedKeys;
+use super::renamed_keys::unknown_keys;
 use super::snapshot::{NO_POSITION, Rows, Snapshot};
 use super::sql::{Layout, Selection, lock, select};
 use super::stored_keys::KeyComparisons;
 use crate::domain::{AggregateRoot, InvalidValue};
 use crate::error::error_text::{self, Reason};
-use crate::store::{Backend, Persist, Row, RowLock, SqlResult, Stores, Values};
+use crate::store::{Backend, NamedColumn, Persist, Row, RowLock, SqlResult, Stores, Values};
 
 /// The row of an aggregate or a child in the result of a load, and the rows below it.
 pub struct AggregateRows<'r, DB: Values> {
@@ -36,17 +36,20 @@ struct Load<'r, DB: Values> {
     /// The part that is being read, for an error.
     part: Cell<usize>,
     /// Only a check has them.
-    checks: Option<(&'r RefCell<KeyComparisons<DB>>, &'r RenamedKeys<'r>)>,
+    checks: Option<(&'r RefCell<KeyComparisons<DB>>, &'r [NamedColumn])>,
 }
 
 impl<DB: Values> Load<'_, DB> {
     fn compare_keys(&self, node: &dyn Node<'_, DB>, part: usize, row: &DB::Row) -> SqlResult<()> {
-        let Some((comparisons, renamed)) = self.checks else {
+        let Some((comparisons, columns)) = self.checks else {
             return Ok(());
         };
-        let first = self.layout.first[part];
-        renamed.check::<DB>(self.table.table(part), row, first)?;
-        comparisons.borrow_mut().add(node, part, row, first)
+        let (first, mut all) = (self.layout.first[part], comparisons.borrow_mut());
+        for key in unknown_keys::<DB>(columns, self.table.table(part), (row, first)) {
+            let aggregate = all.aggregate;
+            all.unknown.push((aggregate, key));
+        }
+        all.add(node, part, row, first)
     }
 
     fn keep_json(&self, stored: &mut Rows<DB>, part: usize, row: &DB::Row) {
@@ -324,12 +327,12 @@ impl<DB: Backend> LoadedRows<DB> {
         kind: &AggregateKind<DB>,
         index: usize,
         comparisons: &RefCell<KeyComparisons<DB>>,
-        renamed: &RenamedKeys<'_>,
+        columns: &[NamedColumn],
     ) -> Result<Box<dyn Any>, String> {
         comparisons.borrow_mut().aggregate = index;
         let (part, own) = (0, &self.rows[index]);
         let load = &Load {
-            checks: Some((comparisons, renamed)),
+            checks: Some((comparisons, columns)),
             ..self.begin_read()
         };
         let read = (kind.read)(&AggregateRows { load, part, own }).and_then(|aggregate| {

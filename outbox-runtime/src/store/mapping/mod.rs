@@ -88,7 +88,6 @@ pub use node::{AsRow, Element, Node, Nodes, add_nodes};
 pub use output::Output;
 pub use problem::MappingProblem;
 pub use registration::{AggregateRegistration, CustomAggregate};
-pub(crate) use renamed_keys::RenamedKeys;
 pub(crate) use save::Save;
 pub(crate) use scan::Scan;
 #[cfg(feature = "testing")]

@@ -1,6 +1,6 @@
 //! The keys and variants of stored JSON, and which of them another release can't read.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use serde::{Deserialize, Serialize};
@@ -15,6 +15,8 @@ const MAX_VALUES: usize = 2_000;
 const MAX_FIELDS: usize = 64;
 const STRUCT: &str = "struct";
 const ENUM: &str = "enum";
+/// An enum with `tag`. Its only part is the tag, which has the variants.
+const TAGGED: &str = "tagged";
 /// The name of the elements of a list, and of the values of a map.
 const EACH: &str = "*";
 /// It is a valid `String` and a valid `Uuid`.
@@ -23,7 +25,7 @@ const TEXT: &str = "00000000-0000-0000-0000-000000000000";
 /// The kind of a value, with `?` for an `Option`, and its keys or variants. Releases store it as JSON.
 ///
 /// The kind is empty if a type does not reveal its content, as with `flatten` and `untagged`.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct Shape(String, BTreeMap<String, Shape>);
 
 /// A stored key or variant that a type does not read.
@@ -33,7 +35,8 @@ pub(crate) struct Lost<'a> {
     /// Such as `lines.*.discount`.
     pub(crate) path: String,
     is_variant: bool,
-    /// A new name beside it. A key always has one, because it is otherwise only removed.
+    /// The most similar new name beside it, or its own name if it is new in another object. A key always has one, because
+    /// it is otherwise only removed.
     pub(crate) successor: Option<&'a str>,
 }
 
@@ -86,25 +89,50 @@ impl Shape {
         self.1.keys().eq(other.1.keys())
     }
 
-    /// What `new` lacks: each variant, and each key whose object has got another one.
+    /// Whether it has the path of a [`Lost`].
+    pub(crate) fn has(&self, path: &str) -> bool {
+        let mut names = path.split('.');
+        names.try_fold(self, |one, name| one.1.get(name)).is_some()
+    }
+
+    /// What `new` lacks: each variant, and each key that may be renamed or moved.
     pub(crate) fn lost_in<'a>(&'a self, new: &'a Self) -> Vec<Lost<'a>> {
-        let successor = new.1.keys().find(|name| !self.1.contains_key(*name));
-        let is_variant = self.is(ENUM) && new.is(ENUM);
-        let is_renamed = self.is(STRUCT) && new.is(STRUCT) && successor.is_some();
+        let mut added = BTreeSet::new();
+        new.add_new_names(Some(self), &mut added);
+        self.lost_beside(new, &added)
+    }
+
+    fn add_new_names<'a>(&'a self, old: Option<&Self>, added: &mut BTreeSet<&'a str>) {
+        for (name, part) in &self.1 {
+            let old = old.and_then(|old| old.1.get(name));
+            added.extend(old.is_none().then_some(name.as_str()));
+            part.add_new_names(old, added);
+        }
+    }
+
+    fn lost_beside<'a>(&'a self, new: &'a Self, added: &BTreeSet<&'a str>) -> Vec<Lost<'a>> {
+        let are = |kind| self.is(kind) && new.is(kind);
+        let (is_variant, is_key) = (are(ENUM), are(STRUCT) || are(TAGGED));
         let mut all = Vec::new();
         for (name, old) in &self.1 {
-            match new.1.get(name) {
-                Some(new) => all.extend(old.lost_in(new).into_iter().map(|lost| Lost {
+            if let Some(new) = new.1.get(name) {
+                all.extend(old.lost_beside(new, added).into_iter().map(|lost| Lost {
                     path: format!("{name}.{}", lost.path),
                     ..lost
-                })),
-                None if is_variant || is_renamed => all.push(Lost {
+                }));
+                continue;
+            }
+            let distance = |other: &&str| strsim::levenshtein(name, other);
+            let beside = new.1.keys().filter(|other| !self.1.contains_key(*other));
+            let moved = added.get(name.as_str()).copied().filter(|_| is_key);
+            let successor = moved.or_else(|| beside.map(String::as_str).min_by_key(distance));
+            if is_variant || is_key && successor.is_some() {
+                all.push(Lost {
                     name,
                     path: name.clone(),
                     is_variant,
-                    successor: successor.map(String::as_str),
-                }),
-                None => {}
+                    successor,
+                });
             }
         }
         all
@@ -177,7 +205,7 @@ impl Walk {
             Expected::Enum(_, names) => (ENUM, self.each(names)),
             // The user's code gets the values that these offer, and can panic.
             Expected::Other if cfg!(panic = "unwind") => match self.tagged() {
-                Some(variants) => (ENUM, variants),
+                Some(tag) => (TAGGED, tag),
                 None => ("", self.map_values()),
             },
             _ => ("", BTreeMap::new()),
@@ -218,7 +246,7 @@ impl Walk {
             .collect()
     }
 
-    /// The variants of an enum with `tag`.
+    /// The tag of an enum, with its variants.
     fn tagged(&self) -> Option<BTreeMap<String, Shape>> {
         let Expected::Field(tag) = self.offer(json!({}))?.0 else {
             return None;
@@ -234,7 +262,8 @@ impl Walk {
             return None;
         }
         let variant = |&name: &&str| (name.to_owned(), self.fields_of_variant(tag, name));
-        Some(variants.iter().map(variant).collect())
+        let variants = Shape(ENUM.to_owned(), variants.iter().map(variant).collect());
+        Some([(tag.to_owned(), variants)].into())
     }
 
     /// serde reads such a variant from a buffer, so only its errors reach the tracer. It accepts the index of a field as a

@@ -7,6 +7,7 @@
 use sqlx::encode::IsNull;
 use sqlx::error::BoxDynError;
 
+use super::renamed_keys::UnknownKey;
 use super::sql::page::compare_pairs;
 use super::{Node, Output, TableMapping};
 use crate::store::{Row as _, SqlResult, Values};
@@ -20,6 +21,8 @@ pub(crate) struct KeyComparisons<DB: Values> {
     /// The index of the aggregate that is being read.
     pub(super) aggregate: usize,
     batches: Vec<Batch<DB>>,
+    /// The keys of JSON that may be renamed, with the index of their aggregate.
+    pub(crate) unknown: Vec<(usize, UnknownKey)>,
 }
 
 /// Comparisons in one column.
@@ -48,6 +51,7 @@ impl<DB: Values> KeyComparisons<DB> {
             table,
             aggregate: 0,
             batches: Vec::new(),
+            unknown: Vec::new(),
         }
     }
 

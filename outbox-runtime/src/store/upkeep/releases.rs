@@ -17,8 +17,10 @@ pub(crate) struct ReleaseRow {
     pub(crate) names: Option<String>,
 }
 
-/// An event that is unpublished, scheduled, recurring or parked. It has no `Debug`, which would show its payload.
-pub(crate) struct WaitingEvent {
+/// A stored event. It has no `Debug`, which would show its payload.
+pub(crate) struct SampledEvent {
+    /// Whether it is unpublished, scheduled, recurring or parked.
+    pub(crate) is_waiting: bool,
     pub(crate) is_parked: bool,
     pub(crate) event_type: String,
     pub(crate) version: u32,
@@ -95,11 +97,11 @@ impl Store {
         Ok(())
     }
 
-    /// Up to 16 events of each place, type, version and aggregate type.
+    /// Up to 16 waiting events of each kind, and the newest one of each type and version.
     pub(crate) async fn sampled_events(
         &self,
         connection: &mut dyn Session,
-    ) -> SqlResult<Vec<WaitingEvent>> {
+    ) -> SqlResult<Vec<SampledEvent>> {
         self.sql
             .release_events
             .bind(MAX_EVENTS)
@@ -141,11 +143,13 @@ impl FromRow for ReleaseRow {
 }
 
 /// Other writers can have stored invalid values.
-impl FromRow for WaitingEvent {
+impl FromRow for SampledEvent {
     fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (is_parked, event_type) = (row.read()?, row.read_lossy()?.unwrap_or_default());
+        let (is_waiting, is_parked) = row.read()?;
+        let event_type = row.read_lossy()?.unwrap_or_default();
         let version = row.read_if_valid::<i64>().unwrap_or_default();
         Ok(Self {
+            is_waiting,
             is_parked,
             event_type,
             version: version.try_into().unwrap_or_default(),

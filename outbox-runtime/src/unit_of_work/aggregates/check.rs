@@ -8,9 +8,7 @@ use std::time::{Duration, Instant};
 
 use super::report::{AggregateReport, Section};
 use crate::domain::{Aggregate, Isolation, MessageContext};
-use crate::store::{
-    AggregateKind, Backend, Cause, Error, KeyComparisons, RenamedKeys, Scan, Stores, classify,
-};
+use crate::store::{AggregateKind, Backend, Cause, Error, KeyComparisons, Scan, Stores, classify};
 use crate::unit_of_work::outbox::Outbox;
 
 const CHECKING: &str = "checking stored aggregates";
@@ -75,10 +73,7 @@ impl<DB: Backend> Outbox<DB> {
             Scan::<DB>::new(table),
             Section::new(&self.subject(name, &context), "stored aggregates"),
         );
-        let renamed = RenamedKeys {
-            columns: self.inner.store.named_columns(),
-            accepted: &self.inner.accepted_changes,
-        };
+        let (columns, mut earlier) = (self.inner.store.named_columns(), None);
         let mut next_log = Instant::now();
         while scan.size > 0 {
             let mut uow = self.begin(context.clone()).await?;
@@ -110,14 +105,27 @@ impl<DB: Backend> Outbox<DB> {
             let (keys, mut causes) = (RefCell::new(KeyComparisons::new(table)), BTreeMap::new());
             for (index, _) in page.roots() {
                 let broken = |text| format!("the rule failed: {text}");
-                let check = || rule(&*page.inspect(kind, index, &keys, &renamed)?).map_err(broken);
+                let check = || rule(&*page.inspect(kind, index, &keys, &columns)?).map_err(broken);
                 let checked = catch_unwind(AssertUnwindSafe(check));
                 if let Err(cause) = checked.unwrap_or_else(|_| Err(PANICS.to_owned())) {
                     causes.insert(index, cause);
                 }
                 report.checked += 1;
             }
-            for (index, cause) in self.compare_keys(keys.into_inner(), &context).await? {
+            let mut keys = keys.into_inner();
+            for (index, key) in std::mem::take(&mut keys.unknown) {
+                if earlier.is_none() {
+                    earlier = Some(self.inner.stored_columns().await?);
+                }
+                // A first start knows whether the key of an earlier release was renamed or only removed.
+                let mut shapes = earlier.iter().flatten();
+                if !shapes.any(|(name, shape)| *name == key.column && shape.has(&key.path))
+                    && !self.inner.accepted_changes.contains(&key.id)
+                {
+                    causes.entry(index).or_insert(key.cause);
+                }
+            }
+            for (index, cause) in self.compare_keys(keys, &context).await? {
                 causes.entry(index).or_insert(cause);
             }
             for (index, row) in page.roots() {

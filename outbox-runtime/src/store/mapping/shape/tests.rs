@@ -67,7 +67,7 @@ fn a_renamed_key_is_found_at_each_depth() {
         HashMap<u32> => "*.",
         Around => "inner.",
         Variant => "Full.",
-        Tagged => "Full.",
+        Tagged => "type.Full.",
         Adjacent => "data.Full.",
     }
 }
@@ -89,6 +89,40 @@ fn an_added_or_removed_key_and_an_alias_lose_nothing() {
     assert_eq!(lost::<Old, Aliased>(), [""; 0]);
     assert_eq!(lost::<Old, Value>(), [""; 0]);
     assert_eq!(lost::<Value, Old>(), [""; 0]);
+}
+
+#[test]
+fn a_renamed_tag_and_a_moved_key_are_lost() {
+    #[derive(Deserialize)]
+    #[serde(tag = "kind")]
+    enum Retagged {
+        Empty,
+        Full(Old),
+    }
+    #[derive(Deserialize)]
+    struct Inner {
+        id: i64,
+    }
+    #[derive(Deserialize)]
+    struct Before {
+        inner: Inner,
+        discount: Option<i64>,
+    }
+    #[derive(Deserialize)]
+    struct After {
+        inner: Old,
+    }
+    assert_eq!(lost::<Tagged<Old>, Retagged>(), ["type>kind"]);
+    assert_eq!(lost::<Before, After>(), ["discount>discount"]);
+    assert_eq!(lost::<After, Before>(), ["inner.discount>discount"]);
+}
+
+#[test]
+fn the_most_similar_variant_is_the_successor() {
+    let old = Shape::of_labels(&["active", "wintering"]);
+    let new = Shape::of_labels(&["Active", "Wintering"]);
+    let successors = old.lost_in(&new).into_iter().map(|one| one.successor);
+    assert!(successors.eq([Some("Active"), Some("Wintering")]));
 }
 
 #[test]

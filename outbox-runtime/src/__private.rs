@@ -65,7 +65,7 @@ pub use crate::saga::definition::{
     AfterEndMethod, Method, Next, On, RaisedBySaga, Saga, SagaRaises, SagaRegistration, SagaState,
     Timeout, TimeoutMethod, id_text, read_state,
 };
-pub use crate::store::trace::trace;
+pub use crate::store::trace::{LAST, Trace, trace};
 pub use crate::store::{
     AggregateRows, AsRow, Backend, Change, Child, ChildRow, ChildTable, Children, Collection,
     ColumnNames, ColumnRole, ColumnTypes, CompositeId, CustomAggregate, CustomPersistence,

@@ -43,7 +43,6 @@ mod postgres;
 mod renames;
 #[cfg(feature = "all-tests")]
 mod replays;
-#[cfg(feature = "all-tests")]
 mod reused_keys;
 mod rows_written;
 mod support;

@@ -1,7 +1,7 @@
 //! The generated code of an aggregate.
 
 use proc_macro2::TokenStream;
-use quote::{quote, quote_spanned};
+use quote::{ToTokens, quote, quote_spanned};
 use syn::spanned::Spanned;
 
 use crate::item::{error_span, unraw};
@@ -54,7 +54,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
     let raised = (!aggregate.events.is_empty()).then(|| register(runtime, raised));
     // The text of the id is the ordering key of the aggregate's events.
     let offset = (!aggregate.allows_offset).then(|| {
-        let id = quote!(<#ident as #runtime::Aggregate>::Id);
+        let id = aggregate.id.ty.to_token_stream();
         refuse_offset_in_id(&id, aggregate.id.ty.span(), runtime)
     });
     let code = quote! {

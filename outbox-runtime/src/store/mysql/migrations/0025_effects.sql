@@ -10,7 +10,7 @@
 --   outbox_recurring.omitted_at      when an app with one of them has started without the schedule
 
 -- While a statement waits for its lock, as during a backup, all consumers wait too. `migrate` sets a shorter limit.
-SET @outbox_lock_wait = @@lock_wait_timeout, lock_wait_timeout = least(@@lock_wait_timeout, 5);
+SET @outbox_lock_wait = @@lock_wait_timeout, lock_wait_timeout = CAST(least(@@lock_wait_timeout, 5) AS UNSIGNED);
 
 -- MySQL has no IF NOT EXISTS for columns. If the table lacks the first one, the inner query reads the column of the outer
 -- query, which is the statement that adds them.

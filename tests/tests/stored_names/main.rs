@@ -22,6 +22,8 @@ on_each_database!(
     another_prefix_must_not_leave_the_outbox_behind,
     #[ci(all)]
     the_check_of_rows_finds_a_renamed_key,
+    #[ci(all)]
+    the_check_fails_if_it_cannot_read_the_stored_names,
 );
 
 const OWN: &str = "stored_names";
@@ -250,4 +252,18 @@ async fn the_check_of_rows_finds_a_renamed_key<DB: Db>(fixture: Fixture<DB>) {
     let keys = r#""view":["i64",{}],"storey":["i64",{}],"floor":"#;
     add_release(&fixture, OWN, &names.replace(r#""floor":"#, keys)).await;
     assert!(check(&[]).await.is_ok());
+}
+
+async fn the_check_fails_if_it_cannot_read_the_stored_names<DB: Db>(fixture: Fixture<DB>) {
+    // The check runs before the migration that adds the table.
+    fixture.run_sql("DROP TABLE outbox_release").await;
+    let report = fixture.outbox.check_stored().await.unwrap();
+    assert!(!report.to_string().contains("outbox_release"), "{report}");
+
+    // A row that can't be decoded causes a permanent error on each database, as a missing privilege would.
+    let columns = "1 AS id, NULL AS crate_name, 1 AS hash, 1 AS declared";
+    let unreadable = format!("CREATE TABLE outbox_release AS SELECT {columns}");
+    fixture.run_sql(&unreadable).await;
+    let error = fixture.outbox.check_stored().await.unwrap_err();
+    assert!(matches!(error, Error::Database { .. }), "{error}");
 }

@@ -16,7 +16,7 @@ use crate::domain::{Aggregate, Isolation, MessageContext};
 use crate::error::error_text;
 use crate::release::{self, Starter};
 use crate::service::Service;
-use crate::store::{AggregateRegistration, Backend, CustomAggregate, Error, classify};
+use crate::store::{AggregateRegistration, Backend, Cause, CustomAggregate, Error, classify};
 use crate::unit_of_work::{CheckReport, Outbox, Section};
 
 const CUSTOM: &str = "its persistence is custom, so the check can't list its ids; `get` each of them yourself, and \
@@ -149,7 +149,9 @@ impl<'a, DB: Backend> StoredCheck<'a, DB> {
     }
 }
 
-/// Reports why the first start of this release would be refused. Tables that are not yet migrated can't tell.
+/// Reports why the first start of this release would be refused.
+///
+/// It reports nothing if `outbox_release` is missing, because the check also runs before the migration that adds it.
 async fn refused_changes(service: &Service) -> Result<Option<Section>, Error> {
     match release::check_only(service, Starter::Migration).await {
         Err(Error::ReleaseRefused { changes }) => {
@@ -160,7 +162,7 @@ async fn refused_changes(service: &Service) -> Result<Option<Section>, Error> {
             }
             Ok(Some(section))
         }
-        Err(error) if error.is_transient() => Err(error),
+        Err(error) if !error.has_cause(Cause::MissingTable) => Err(error),
         _ => Ok(None),
     }
 }

@@ -78,7 +78,9 @@ impl History {
 }
 
 impl Service {
-    /// The columns with names of all stored releases. There are none before the migration.
+    /// Returns the JSON columns and the enum columns that the stored releases have declared, each with its keys or labels.
+    ///
+    /// The list is empty if `outbox_release` can't be read, for example before migration 25 has created it.
     pub(crate) async fn stored_columns(&self) -> Result<Vec<(String, Shape)>, Error> {
         match History::read(self).await {
             Ok(history) => Ok(history

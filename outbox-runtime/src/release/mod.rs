@@ -51,7 +51,7 @@ pub(crate) async fn check(service: &Service, starter: Starter) -> Result<(), Err
     )
 }
 
-/// Like [`check`], and returns the rows to store.
+/// Runs the comparison of [`check`], but stores nothing. It returns the rows that `check` would store.
 pub(crate) async fn check_only(
     service: &Service,
     starter: Starter,

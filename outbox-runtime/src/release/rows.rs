@@ -44,7 +44,9 @@ impl<'a> Rows<'a> {
         Ok(self.waits(event) || store_read!(self.service, CHECKING, has_had_event(event))?)
     }
 
-    /// Why a handler can't decode a waiting or recent event, and the remedy. A parked one can have failed for that reason in each release.
+    /// Explains why a handler can't decode a waiting or recent event, and names the remedy.
+    ///
+    /// Parked events are left out, because the earlier release may have failed to decode them too.
     pub(super) fn undecodable(&self, event: &str) -> Option<String> {
         let handlers =
             Vec::from_iter(HandlerRegistration::all().filter(|one| one.event_type == event));

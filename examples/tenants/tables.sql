@@ -1,5 +1,11 @@
 CREATE TABLE tenants (name text PRIMARY KEY);
-INSERT INTO tenants VALUES ('blue'), ('green');
+
+CREATE TABLE preferences (
+    tenant   text PRIMARY KEY DEFAULT current_setting('app.tenant') REFERENCES tenants,
+    currency text NOT NULL
+);
+ALTER TABLE preferences ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY;
+CREATE POLICY own_rows ON preferences USING (tenant = current_setting('app.tenant'));
 
 CREATE TABLE orders (
     tenant  text   NOT NULL REFERENCES tenants,

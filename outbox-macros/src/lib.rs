@@ -145,6 +145,7 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `archive = "deleted_at"` | `remove` sets this column to the current time, instead of deleting the row. Loads skip such rows. | rows are deleted |
 /// | `rename_all = "camelCase"` | Renames the columns, with the rules of serde. | none |
 /// | `persistence = custom` | You implement `CustomPersistence`. | generated |
+/// | `without_tenant` | In a service with row-level security: all tenants share its rows, so its tables need no policy. | off |
 /// | `require_event` | An `add`, a `remove` or a `save` of a change fails unless the aggregate has raised an event. | off |
 /// | `stored_copy` | Generates the method `stored_copy`, which clones the fields without the pending events, for a fake repository. | off |
 /// | `unordered` | Allows its events in several topics, where they can overtake each other. Otherwise, the app does not start. | off |

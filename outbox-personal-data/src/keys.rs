@@ -26,7 +26,7 @@ const MAX_LIFETIME: Duration = Duration::from_secs(60);
 /// control characters.
 ///
 /// A service with tenants calls [`for_tenant`](Self::for_tenant) or [`unique_across_tenants`](Self::unique_across_tenants).
-/// Otherwise, equal ids of two tenants share a key, and the first use logs a warning.
+/// Otherwise, each use of a subject fails with [`MissingTenant`](PersonalDataError::MissingTenant).
 #[derive(Clone)]
 pub struct SubjectKeys {
     service: Arc<dyn KeyService>,
@@ -92,7 +92,7 @@ impl SubjectKeys {
         keys
     }
 
-    /// Returns keys whose subjects have no tenant, and that log no warning about it. They share this cache.
+    /// Returns keys whose subjects have no tenant. They share this cache.
     ///
     /// Use it if no two tenants have the same id, as with UUIDs, and for people who belong to no tenant.
     #[must_use]

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fmt::Display;
-use std::sync::{Arc, Once};
+use std::sync::Arc;
 
 use outbox_runtime::__private::has_tenants;
 
@@ -14,7 +14,6 @@ pub(crate) struct Scope {
     pub(crate) selection: Selection,
     /// The tenants that have used keys without a tenant. `None`: each may have.
     pub(crate) existing_tenants: Option<Arc<BTreeSet<String>>>,
-    warning: Arc<Once>,
 }
 
 #[derive(Clone)]
@@ -32,11 +31,10 @@ pub(crate) struct OldSubject {
 }
 
 impl Scope {
-    pub(crate) fn new() -> Self {
+    pub(crate) const fn new() -> Self {
         Self {
             selection: Selection::Unspecified,
             existing_tenants: None,
-            warning: Arc::new(Once::new()),
         }
     }
 
@@ -56,25 +54,12 @@ impl Scope {
                 Ok((own, old))
             }
             Selection::UniqueAcrossTenants => Ok((subject, None)),
-            Selection::Unspecified if existing.is_none() => {
-                self.warn_about_tenants();
-                Ok((subject, None))
-            }
-            // With a list, a new tenant's value would get an old key, which that tenant's erasure ignores.
+            Selection::Unspecified if existing.is_none() && !has_tenants() => Ok((subject, None)),
+            // Its erasure would erase the same id of all tenants. With a list, a new tenant's value would get an old
+            // key, which that tenant's erasure ignores.
             Selection::Unspecified | Selection::Tenant(None) => {
                 Err(PersonalDataError::MissingTenant { subject })
             }
-        }
-    }
-
-    fn warn_about_tenants(&self) {
-        if !self.warning.is_completed() && has_tenants() {
-            self.warning.call_once(|| {
-                tracing::warn!(
-                    "a subject of personal data lacks the tenant, so erasing it erases the same id of all tenants; call \
-                     `SubjectKeys::for_tenant`, or `SubjectKeys::unique_across_tenants` if no two tenants have the same id"
-                );
-            });
         }
     }
 }

@@ -43,6 +43,21 @@ struct ClosingDue {
     day: String,
 }
 
+// ANCHOR: sign_up
+async fn sign_up(outbox: &Outbox<Postgres>, company: &str) -> Result<String> {
+    let mut uow = outbox.begin(MessageContext::new().without_tenant()).await?;
+    let query = sqlx::query_scalar("INSERT INTO tenants VALUES (lower($1)) RETURNING name");
+    let tenant: String = query
+        .bind(company)
+        .fetch_one(uow.connection().await?)
+        .await?;
+    uow.set_header("tenant", &tenant)?; // from here on, the policies apply
+    let query = sqlx::query("INSERT INTO preferences (currency) VALUES ('EUR')");
+    query.execute(uow.connection().await?).await?;
+    uow.commit().await.map(|()| tenant)
+}
+// ANCHOR_END: sign_up
+
 async fn place(outbox: &Outbox<Postgres>, tenant: &str, number: i64, cents: i64) -> Result<()> {
     let mut uow = outbox
         .begin(MessageContext::new().header("tenant", tenant))
@@ -117,9 +132,7 @@ async fn main() -> Result<(), BoxError> {
     // ANCHOR: declare
     use outbox_runtime::Tenants;
 
-    let tenants = Tenants::header("tenant")
-        .setting("app.tenant")
-        .separate_keys();
+    let tenants = Tenants::header("tenant").setting("app.tenant");
     let outbox = Outbox::builder("shop", pool).tenants(tenants).build()?;
     // ANCHOR_END: declare
     outbox.migrate().await?;
@@ -141,9 +154,10 @@ async fn main() -> Result<(), BoxError> {
         tokio::time::timeout(Duration::from_secs(60), wait).await
     };
 
-    for number in [1, 2] {
-        place(&outbox, "blue", number, 100).await?;
-        place(&outbox, "green", number, 2_500).await?;
+    for (company, cents) in [("Blue", 100), ("Green", 2_500)] {
+        let tenant = sign_up(&outbox, company).await?;
+        place(&outbox, &tenant, 1, cents).await?;
+        place(&outbox, &tenant, 2, cents).await?;
     }
     handled(4).await?;
     // Like `outbox schedules raise end-day`, instead of a wait for the night.

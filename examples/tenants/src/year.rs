@@ -27,9 +27,7 @@ async fn close_a_year(expression: &str, zone: &str, first_and_last: &str) -> Res
     sqlx::raw_sql(include_str!("../tables.sql"))
         .execute(&pool)
         .await?;
-    let tenants = Tenants::header("tenant")
-        .setting("app.tenant")
-        .separate_keys();
+    let tenants = Tenants::header("tenant").setting("app.tenant");
     let outbox = Outbox::builder("shop", pool).tenants(tenants).build()?;
     let app =
         App::new(outbox.clone()).recurring("end-day", Cron::new(expression, zone)?, DayEnded {});
@@ -37,6 +35,7 @@ async fn close_a_year(expression: &str, zone: &str, first_and_last: &str) -> Res
     let app = TestApp::start_at(app, noon_of_new_year.into()).await?;
     let orders = [("blue", 100), ("green", 2_500)];
     for (tenant, cents) in orders {
+        sign_up(&outbox, tenant).await?;
         place(&outbox, tenant, 1, cents).await?;
     }
     app.advance(365 * DAY).await?;

@@ -11,10 +11,7 @@ async fn the_output_matches_the_readme() {
     let mut program = Command::new(env!("CARGO_BIN_EXE_tenants"));
     let output = program.env("DATABASE_URL", url.as_str()).output().unwrap();
     let log = String::from_utf8_lossy(&output.stderr);
-    assert!(
-        output.status.success() && !log.contains("tenant_check"),
-        "{log}"
-    );
+    assert!(output.status.success(), "{log}");
     let printed = String::from_utf8_lossy(&output.stdout);
     let mut lines = Vec::from_iter(printed.lines());
     lines.sort_unstable();

@@ -88,7 +88,9 @@ async fn each_event_is_shown_with_its_consumers_and_its_process<DB: TestDatabase
 }
 
 async fn each_type_and_each_tenant_has_its_own_history<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let tenants = Tenants::header("club").default_tenant("koala");
+    let tenants = Tenants::header("club")
+        .default_tenant("koala")
+        .keep_shared_keys();
     let builder = Outbox::builder(fixture.outbox.service(), fixture.outbox.pool().clone());
     let app = App::new(builder.tenants(tenants).build().unwrap())
         .without_table_check::<outbox_tests::bank::Account>()

@@ -66,7 +66,7 @@ const SAME_KEYS: &str = "it changes no stored key";
 const OTHERS: &[(&str, &str, &str)] = &[
     (
         "aggregate",
-        "crate require_event stored_copy unique",
+        "crate require_event stored_copy unique without_tenant",
         "they change only the code",
     ),
     ("aggregate", "unordered", "it turns off a check"),

@@ -265,7 +265,12 @@ async fn changes_of_the_app_are_judged() {
         (shop(), separate(), Some("separate_keys_except")),
         (shop(), except(), None),
         (except(), separate(), Some("from `blue` to none")),
-        (separate(), with(tenants()), Some("from none to all")),
+        (separate(), with(tenants()), None),
+        (
+            separate(),
+            with(tenants().keep_shared_keys()),
+            Some("from none to all"),
+        ),
         (with(tenants()), with(Tenants::header("x")), Some("header")),
     ] {
         assert_verdict((&old, "base"), (&new, "base"), expected);

@@ -23,6 +23,7 @@ const SYNTAX: Syntax = Syntax {
         "stored_copy",
         "offset_in_key",
         "unordered",
+        "without_tenant",
         "crate = \"::outbox_runtime\"",
     ],
     misplaced: &[hints::AGGREGATE, hints::TABLE],
@@ -87,6 +88,7 @@ pub(super) struct AggregateAttribute {
     pub(super) requires_event: bool,
     pub(super) has_stored_copy: bool,
     pub(super) is_unordered: bool,
+    pub(super) is_without_tenant: bool,
     /// Whether the attribute has `offset_in_key`.
     pub(super) allows_offset: bool,
     pub(super) runtime: RuntimePath,
@@ -139,6 +141,7 @@ impl AggregateAttribute {
             requires_event: requires_event.is_some(),
             has_stored_copy: arguments.flag("stored_copy").is_some(),
             is_unordered: arguments.flag("unordered").is_some(),
+            is_without_tenant: arguments.flag("without_tenant").is_some(),
             allows_offset: arguments.flag("offset_in_key").is_some(),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }

@@ -18,6 +18,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
         type_name,
         root,
         requires_event,
+        is_without_tenant,
         is_unordered,
         ..
     } = aggregate;
@@ -63,6 +64,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
             #id_type
             const TYPE: &'static ::core::primitive::str = #type_name;
             const __REQUIRES_EVENT: ::core::primitive::bool = #requires_event;
+            const __IS_WITHOUT_TENANT: ::core::primitive::bool = #is_without_tenant;
 
             #[allow(clippy::misnamed_getters)]
             fn id(&self) -> &Self::Id {

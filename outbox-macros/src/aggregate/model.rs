@@ -12,6 +12,7 @@ pub(super) struct Aggregate {
     pub(super) type_name: String,
     pub(super) events: Vec<Type>,
     pub(super) requires_event: bool,
+    pub(super) is_without_tenant: bool,
     pub(super) is_unordered: bool,
     /// Whether the attribute has `offset_in_key`.
     pub(super) allows_offset: bool,

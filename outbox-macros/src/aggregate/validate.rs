@@ -59,6 +59,7 @@ pub(super) fn validate(
         .filter(|&field| field != root.ident);
     Some(Aggregate {
         requires_event: attribute.requires_event,
+        is_without_tenant: attribute.is_without_tenant,
         is_unordered: attribute.is_unordered,
         allows_offset: attribute.allows_offset,
         copied: attribute.has_stored_copy.then(|| copied.cloned().collect()),

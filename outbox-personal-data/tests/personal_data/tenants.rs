@@ -1,13 +1,12 @@
 //! Equal ids of several tenants, and keys that have no tenant.
+//!
+//! A declaration of tenants applies to all keys of a process, so the tests that have one are in `tests/tests/tenants/`.
 
 use outbox_personal_data::PersonalDataError::{
     Erased, InvalidSubject, MissingTenant, NothingErased, SharedKey,
 };
 use outbox_personal_data::{Erasure, Personal, SubjectKeys, test_keys};
-use outbox_runtime::Tenants;
-use outbox_runtime::prelude::*;
-use outbox_tests::{Log, TestDatabase};
-use sqlx::Sqlite;
+use outbox_tests::TestDatabase;
 
 use crate::{KeyDatabase, NEW, OLD, encrypt, note, on_both_key_stores, read, uncached};
 
@@ -170,27 +169,6 @@ async fn each_id_and_tenant_survives_a_restore_and_a_rotation<DB: TestDatabase>(
     }
 }
 
-async fn outbox_with_tenants() -> Outbox<Sqlite> {
-    let tenants = Tenants::header("tenant").separate_keys_except(["blue", "green"]);
-    let builder = Outbox::builder("club", KeyDatabase::<Sqlite>::new().await.pool);
-    builder.tenants(tenants).build().unwrap()
-}
-
-#[tokio::test]
-async fn a_service_with_tenants_is_warned_once_about_subjects_without_one() {
-    let keys = test_keys!().subject_keys();
-    let _outbox = outbox_with_tenants().await;
-    let (log, _guard) = Log::record();
-    read(&keys, &encrypt(&keys.for_tenant("blue"), ID, "ada").await).await;
-    keys.unique_across_tenants().of("staff-1").await.unwrap();
-    assert_eq!(log.text(), "");
-
-    keys.of("member-8").await.unwrap();
-    erase(&keys.clone(), "member-8").await;
-    assert_eq!(log.text().matches("SubjectKeys::for_tenant").count(), 1);
-    assert!(!log.text().contains("member-8"));
-}
-
 #[tokio::test]
 async fn test_keys_keep_tenants_apart() {
     let test = test_keys!();
@@ -201,9 +179,8 @@ async fn test_keys_keep_tenants_apart() {
             .encrypt("ada")
             .unwrap()
     };
-    let (keys, outbox) = (test.subject_keys(), outbox_with_tenants().await);
-    let context = MessageContext::new().header("tenant", "blue");
-    let blue = keys.for_tenant(outbox.begin(context).await.unwrap().tenant());
+    let keys = test.subject_keys();
+    let blue = keys.for_tenant("blue");
     assert_eq!(encrypt(&blue, ID, "ada").await, value("blue"));
     let forgotten = keys.erase_existing(ID, note()).await;
     assert!(matches!(forgotten, Err(MissingTenant { .. })));

@@ -27,6 +27,7 @@ use crate::handler::{HandlerRegistration, States};
 use crate::health::HealthHandle;
 use crate::inbox::{ConsumerOptions, Selection, TypedOutbox};
 use crate::relay::RelayOptions;
+use crate::release::check_policies;
 use crate::retention::Retention;
 use crate::service::Service;
 use crate::store::Backend;
@@ -361,7 +362,8 @@ impl<DB: Backend> App<DB> {
         let health = self.setup.health.clone();
         let skipped = self.setup.unchecked_tables.clone();
         let tables = Box::pin(check_aggregate_tables(&self.outbox, &skipped));
-        let mut started = self.setup.start(tables).await;
+        let policies = Box::pin(check_policies(&self.outbox, &skipped));
+        let mut started = self.setup.start(tables, policies).await;
         if let Err(AppError::Database(error)) = started {
             let error = self.outbox.inner.name_limit(error).await;
             started = Err(AppError::Database(error));

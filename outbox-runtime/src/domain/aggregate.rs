@@ -42,6 +42,10 @@ pub trait Aggregate: Sized + Send + Sync + 'static {
     #[doc(hidden)]
     const __REQUIRES_EVENT: bool = false;
 
+    /// `#[aggregate(without_tenant)]`. Not public API.
+    #[doc(hidden)]
+    const __IS_WITHOUT_TENANT: bool = false;
+
     /// The id.
     fn id(&self) -> &Self::Id;
 

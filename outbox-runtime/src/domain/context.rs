@@ -110,7 +110,7 @@ pub enum ContextError {
         /// The rule that it breaks.
         reason: &'static str,
     },
-    /// [`set_header`](crate::UnitOfWork::set_header) would change the tenant after a load or a save.
+    /// [`set_header`](crate::UnitOfWork::set_header) would replace the tenant after a load, or set one after a save.
     #[error(
         "the tenant was changed after the database was used; call `set_header` first, or use `raise_for_tenant`"
     )]

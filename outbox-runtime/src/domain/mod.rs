@@ -54,7 +54,7 @@ pub(crate) use shard::part_of;
 pub use shard::shard_of;
 pub(crate) use shard::{SHARDS, Shard};
 pub use skipped::Skipped;
-pub(crate) use tenants::{Isolation, KeyScope};
+pub(crate) use tenants::{Isolation, KeyScope, Settings};
 pub use tenants::{KeyedEvent, Tenants};
 pub(crate) use tick::{SCHEDULE_HEADER, SCHEDULE_TYPE, TICK_DAY_HEADER, tick_id};
 pub(crate) use trace::TraceContext;

@@ -16,13 +16,20 @@ const MAX_SCHEMA_BYTES: usize = 63;
 /// Each unit of work then has the tenant from one header, and passes it on to its events. A request or a message without
 /// that header is refused. This prevents mistakes, but is no authentication: every sender can set a header.
 ///
+/// Idempotency keys, ids of sagas, business keys, streams, names of schedules and keys of requests contain the tenant. So
+/// two tenants can have the same order number. Items with `unique_across_tenants` are exempt.
+///
+/// If the tables have keys without the tenant, `migrate`, the app and each unit of work fail with
+/// [`Error::ReleaseRefused`](crate::Error::ReleaseRefused). Add [`keep_shared_keys`](Self::keep_shared_keys) or
+/// [`separate_keys_except`](Self::separate_keys_except) then.
+///
 /// ```
 /// # use outbox_runtime::prelude::*;
 /// use outbox_runtime::Tenants;
 ///
 /// # #[cfg(feature = "sqlx-postgres")]
 /// # async fn example(pool: sqlx::PgPool) -> Result<()> {
-/// let tenants = Tenants::header("tenant").setting("app.tenant").separate_keys();
+/// let tenants = Tenants::header("tenant").setting("app.tenant");
 /// let outbox = Outbox::builder("shop", pool).tenants(tenants).build()?;
 /// let uow = outbox.begin(MessageContext::new().header("tenant", "blue")).await?;
 /// assert_eq!(uow.tenant(), Some("blue"));
@@ -37,6 +44,20 @@ pub struct Tenants {
     pub(crate) isolation: Option<Isolation>,
     /// The tenants whose keys lack the tenant; `None` for all.
     pub(crate) with_plain_keys: Option<BTreeSet<String>>,
+    /// Whether a method has set `with_plain_keys`.
+    pub(crate) has_named_keys: bool,
+}
+
+/// The settings of PostgreSQL with which a transaction belongs to one tenant, or to none.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Settings {
+    pub(crate) name: &'static str,
+    /// `None` for its default.
+    pub(crate) value: Option<String>,
+    /// If it is off, a query fails instead of hiding rows. `None` keeps it.
+    pub(crate) row_security: Option<bool>,
+    /// Whether the transaction must fail if a policy does not apply to its role.
+    pub(crate) needs_policies: bool,
 }
 
 /// How the database separates the rows of tenants.
@@ -78,7 +99,8 @@ impl Tenants {
             header: name.into(),
             default: None,
             isolation: None,
-            with_plain_keys: None,
+            with_plain_keys: Some(BTreeSet::new()),
+            has_named_keys: false,
         }
     }
 
@@ -91,6 +113,9 @@ impl Tenants {
 
     /// Stores the tenant in a setting of each PostgreSQL transaction, for row-level security. A policy reads it with
     /// `current_setting('app.tenant')`. It replaces [`schemas`](Self::schemas).
+    ///
+    /// A tenant's transaction fails with [`Error::Isolation`](crate::Error::Isolation) if a policy does not apply to its
+    /// role, or if it uses an aggregate with a table that has none. `#[aggregate(without_tenant)]` needs no policy.
     pub fn setting(mut self, name: impl Into<String>) -> Self {
         self.isolation = Some(Isolation::Setting(name.into()));
         self
@@ -107,22 +132,26 @@ impl Tenants {
         self
     }
 
-    /// Adds the tenant to idempotency keys, ids of sagas, business keys, streams, names of schedules and keys of requests.
-    /// So two tenants can have the same order number. Items with `unique_across_tenants` keep their keys.
-    ///
-    /// Stored keys without the tenant no longer match. So a service that has already run needs
-    /// [`separate_keys_except`](Self::separate_keys_except).
+    /// Keeps the tenant out of all keys, for a service that has stored such keys. **Equal values of two tenants then count
+    /// as duplicates**, and a repeated request can get the answer of another tenant.
+    pub fn keep_shared_keys(mut self) -> Self {
+        self.with_plain_keys = None;
+        self.has_named_keys = true;
+        self
+    }
+
+    /// Confirms that the keys which version 0.1.28 has stored contain the tenant. A new service does not need it.
     pub fn separate_keys(self) -> Self {
         self.separate_keys_except::<String>([])
     }
 
-    /// Like [`separate_keys`](Self::separate_keys), but these tenants keep the keys that they have stored. They still
-    /// share them with each other.
+    /// Keeps the tenant out of the keys of these tenants, which have stored such keys. They still share them with each other.
     pub fn separate_keys_except<T: Into<String>>(
         mut self,
         existing: impl IntoIterator<Item = T>,
     ) -> Self {
         self.with_plain_keys = Some(existing.into_iter().map(Into::into).collect());
+        self.has_named_keys = true;
         self
     }
 
@@ -201,16 +230,46 @@ impl Tenants {
         is_special.then_some("must not name a schema of the database itself")
     }
 
-    /// The name of the setting for each transaction, and its value for a tenant.
-    pub(crate) fn setting_for(&self, tenant: Option<&str>) -> Option<(&str, Option<String>)> {
+    /// The settings for a transaction. `None` if the database does not separate the tenants.
+    pub(crate) fn settings(&'static self, tenant: Option<&str>) -> Option<Settings> {
         Some(match self.isolation.as_ref()? {
-            Isolation::Setting(name) => (name.as_str(), tenant.map(str::to_owned)),
+            Isolation::Setting(name) => Settings {
+                name,
+                // The default of a role or a connection can be a tenant.
+                value: Some(tenant.unwrap_or_default().to_owned()),
+                row_security: Some(tenant.is_some()),
+                needs_policies: tenant.is_some(),
+            },
             Isolation::Schemas { prefix, .. } => {
                 let quote =
                     |tenant| format!("\"{}\"", format!("{prefix}{tenant}").replace('"', "\"\""));
-                ("search_path", tenant.map(quote))
+                Settings {
+                    name: "search_path",
+                    value: tenant.map(quote),
+                    row_security: None,
+                    needs_policies: false,
+                }
             }
         })
+    }
+
+    /// The tenant of a transaction, from the value of its setting and its current schema.
+    pub(crate) fn tenant_in<'a>(
+        &self,
+        value: Option<&'a str>,
+        schema: Option<&'a str>,
+    ) -> Option<&'a str> {
+        match self.isolation.as_ref()? {
+            Isolation::Setting(_) => value.filter(|value| !value.is_empty()),
+            Isolation::Schemas { prefix, .. } => schema
+                .filter(|&name| name != "public")?
+                .strip_prefix(prefix),
+        }
+    }
+
+    /// Whether row-level security separates the tenants.
+    pub(crate) const fn has_policies(&self) -> bool {
+        matches!(self.isolation, Some(Isolation::Setting(_)))
     }
 
     /// The scope of a tenant's keys.
@@ -298,9 +357,9 @@ mod tests {
 
     #[test]
     fn a_tenant_is_one_schema_that_is_not_special() {
-        let tenants = Tenants::header("tenant").schemas("", "blue");
-        let setting = tenants.setting_for(Some(r#"a", "b"#));
-        assert_eq!(setting, Some(("search_path", Some(r#""a"", ""b""#.into()))));
+        let tenants = &*Box::leak(Box::new(Tenants::header("tenant").schemas("", "blue")));
+        let settings = tenants.settings(Some(r#"a", "b"#)).unwrap();
+        assert_eq!(settings.value.unwrap(), r#""a"", ""b""#);
         for tenant in ["$user", "pg_temp", " a", "a\0", &"a".repeat(64)] {
             assert!(tenants.check_tenant(tenant).is_err(), "{tenant}");
         }

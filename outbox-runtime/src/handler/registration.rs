@@ -132,9 +132,28 @@ impl HandlerRegistration {
         let Some(tenants) = tenants else {
             return Ok(KeyScope::default());
         };
-        let tenant = tenants.resolve(&message.metadata.headers, self.needs_tenant);
+        let headers = &message.metadata.headers;
+        // The check at startup misses a job whose schedule another program declares.
+        let is_declared = message
+            .metadata
+            .schedule()
+            .is_some_and(|name| !name.contains('/'));
+        if self.needs_tenant && is_declared && tenants.named_in(headers).is_none() {
+            return Err(HandlerError::permanent(self.refusal_of_ticks()));
+        }
+        let tenant = tenants.resolve(headers, self.needs_tenant);
         let tenant = tenant.map_err(HandlerError::permanent)?;
         Ok(tenants.scope(tenant.filter(|_| !self.is_unique_across_tenants)))
+    }
+
+    /// Why it can't handle the ticks of a declared schedule if it needs a tenant. The default tenant would be the only one
+    /// that gets the job.
+    pub(crate) fn refusal_of_ticks(&self) -> String {
+        format!(
+            "the ticks of a declared schedule have no tenant, but `{}` needs one; add `without_tenant` to it, and call \
+             `raise_for_tenant` for each tenant",
+            self.function
+        )
     }
 
     pub(crate) fn saga_key(&self) -> Option<&'static SagaKey> {
@@ -151,11 +170,12 @@ impl HandlerRegistration {
     }
 
     /// Whether the attribute has `sequence`.
-    pub(crate) fn has_stream(&self) -> bool {
+    /// The template in the `of` of its sequence.
+    pub(crate) fn stream_text(&self) -> Option<&'static str> {
         #[cfg(feature = "sequences")]
-        return self.sequence().is_some();
+        return self.sequence().map(|rule| rule.text);
         #[cfg(not(feature = "sequences"))]
-        false
+        None
     }
 
     /// If a key from [`key_of`](Self::key_of) has no values, returns it without the message's id.

@@ -19,6 +19,8 @@ pub struct MessageCheck {
 pub struct SequenceRule {
     /// Fills the template `of`, and reads the field `number`.
     pub position: fn(&Message) -> Result<StreamPosition, HandlerError>,
+    /// The template `of`.
+    pub text: &'static str,
     /// The stream if no placeholder has a value, before it is shortened.
     pub without_values: &'static str,
     /// The number with which a stream starts.

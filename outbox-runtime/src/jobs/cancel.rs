@@ -71,11 +71,17 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         if stored.has_ended() {
             return Ok(outcome(stored.row.has_begun));
         }
-        let limited = store.limit_lock_waits(self.begin_step().await?, true);
-        limited.await.map_err(failed())?;
-        self.finish_step(None);
         let savepoint = self.savepoint().await?;
-        let written = write(store, self.begin_step().await?, job, call, &stored).await;
+        let connection = self.begin_step().await?;
+        let limited = store.limit_lock_waits(connection, true);
+        limited.await.map_err(failed())?;
+        let written = write(store, connection, job, call, &stored).await;
+        // MySQL needs it after each result. On PostgreSQL it can fail, and then the rollback restores the limit.
+        let restored = store.limit_lock_waits(connection, false).await;
+        let written = match written {
+            Ok(Some(_)) => restored.and(written),
+            written => written,
+        };
         let ended = match written {
             Ok(Some(_)) => {
                 self.finish_step(Some("a cancelled job"));
@@ -85,11 +91,6 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         };
         // After a deadlock, MySQL has no savepoint, and the deadlock is the error to report.
         let has_begun = written.map_err(failed());
-        if ended.is_ok() {
-            let restored = store.limit_lock_waits(self.begin_step().await?, false);
-            restored.await.map_err(failed())?;
-            self.finish_step(None);
-        }
         has_begun.and_then(|has_begun| ended.map(|()| outcome(has_begun)))
     }
 }

@@ -79,6 +79,16 @@ impl Change {
         }
     }
 
+    pub(super) fn uniqueness(owner: &str) -> Self {
+        Self {
+            id: format!("unique_across_tenants of {owner}"),
+            text: format!(
+                "`unique_across_tenants` of `{owner}` is added or removed, so its stored keys would no longer match, and \
+                 events could take effect twice; undo that"
+            ),
+        }
+    }
+
     pub(super) fn key(owner: &str, old: &str, new: &str, harm: &str) -> Self {
         Self {
             id: format!("key {old} of {owner}"),

@@ -25,6 +25,7 @@ pub(super) async fn changes(
         program,
         earlier: &earlier,
         rows,
+        has_separate_keys: history.has_separate_keys(),
         changes: consumers::renamed(&rows.list, &earlier),
         if_had: Vec::new(),
     };
@@ -67,6 +68,8 @@ struct Comparison<'a> {
     program: &'a Program,
     earlier: &'a [&'a Declared],
     rows: &'a Rows<'a>,
+    /// Whether `unique_across_tenants` decides about stored keys.
+    has_separate_keys: bool,
     changes: Vec<Change>,
     /// Changes that matter if the service has had this event.
     if_had: Vec<(&'a str, Change)>,
@@ -103,6 +106,11 @@ impl<'a> Comparison<'a> {
                 text: format!("stored events `{name}` can't be decoded: {reason}"),
             });
         }
+        if let Some(new) = new.filter(|_| self.has_separate_keys && !old.key.is_empty())
+            && new.is_unique_across_tenants != old.is_unique_across_tenants
+        {
+            self.if_had.push((name, Change::uniqueness(name)));
+        }
         let is_newest = |one: &&Declared| one.event(name, version.saturating_add(1)).is_none();
         let newest = EventRegistration::all().filter(|one| one.name == name);
         if let Some(new) = newest.max_by_key(|one| one.version)
@@ -126,7 +134,21 @@ impl<'a> Comparison<'a> {
         let types =
             EventRegistration::all().filter(|one| one.name == event && new.accepts(one.version));
         let fields = types.max_by_key(|one| one.version).map(|one| one.fields);
-        if is_other_key(&old.key, new.key_text, "event.", fields.unwrap_or_default()) {
+        let fields = fields.unwrap_or_default();
+        let stream = new.stream_text().unwrap_or_default();
+        if is_other_key(&old.stream, stream, "event.", fields) {
+            let harm =
+                "the stored numbers don't apply, and an old event could overwrite newer data";
+            (self.if_had).push((event, Change::key(name, &old.stream, stream, harm)));
+        }
+        let has_scope = new.template.is_some() || new.saga_key().is_some() || !stream.is_empty();
+        if self.has_separate_keys
+            && has_scope
+            && new.is_unique_across_tenants != old.is_unique_across_tenants
+        {
+            self.if_had.push((event, Change::uniqueness(name)));
+        }
+        if is_other_key(&old.key, new.key_text, "event.", fields) {
             let harm = "the stored keys don't match, and events would take effect twice";
             (self.if_had).push((event, Change::key(name, &old.key, new.key_text, harm)));
         }

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use super::CHECKING;
 use super::names::{Declared, Program};
+use super::tenant_keys::{KEYS_ROW, row_of_keys};
 use crate::handler::HandlerRegistration;
 use crate::service::{Service, store_read};
 use crate::store::{Error, ReleaseRow, Shape};
@@ -37,8 +38,15 @@ impl History {
         Ok(Self(rows.map(stored).collect()))
     }
 
-    pub(super) const fn is_empty(&self) -> bool {
-        self.0.is_empty()
+    /// Whether no program has stored its names. The rows about tenants begin with `@`, and can come first.
+    pub(super) fn has_no_names(&self) -> bool {
+        self.0.iter().all(|one| one.crate_name.starts_with('@'))
+    }
+
+    /// Whether a release has added tenants to its keys.
+    pub(super) fn has_separate_keys(&self) -> bool {
+        let shared = row_of_keys(&None).hash;
+        (self.0.iter()).any(|one| one.crate_name == KEYS_ROW && one.hash != shared)
     }
 
     pub(super) fn has_crate(&self, name: &str) -> bool {

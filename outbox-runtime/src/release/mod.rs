@@ -6,6 +6,7 @@
 //!   events where no release has stored its names.
 //! - `rows.rs` finds out whether a stored row needs a name, and `change.rs` has the texts of the error.
 //! - `outboxes.rs` finds the tables that another schema or prefix would leave behind.
+//! - `tenant_keys.rs` compares the declaration of the tenants, and `policies.rs` checks their row-level security.
 
 mod change;
 mod compare;
@@ -14,13 +15,18 @@ mod history;
 mod migrate;
 mod names;
 mod outboxes;
+mod policies;
 mod rows;
+mod tenant_keys;
 mod upgrade;
+
+use std::sync::atomic::Ordering;
 
 pub(crate) use self::change::{Change, refuse};
 pub(crate) use self::consumers::check_consumers;
 use self::history::History;
 use self::names::Program;
+pub(crate) use self::policies::check_policies;
 use self::rows::Rows;
 use crate::service::{Service, store_write};
 use crate::store::{Error, ReleaseRow};
@@ -31,7 +37,7 @@ const CHECKING: &str = "comparing this release with the stored names";
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Starter {
     Migration,
-    App,
+    App { has_consumers: bool },
 }
 
 /// Checks the first start of this program's release, and stores its names. From then on, it always starts, and the next
@@ -41,14 +47,15 @@ pub(crate) enum Starter {
 /// [`Error::ReleaseRefused`], or [`Error::Database`].
 pub(crate) async fn check(service: &Service, starter: Starter) -> Result<(), Error> {
     let new = check_only(service, starter).await?;
-    if new.is_empty() {
-        return Ok(());
+    if !new.is_empty() {
+        store_write!(
+            service,
+            "storing the names of this release",
+            add_release(&new)
+        )?;
     }
-    store_write!(
-        service,
-        "storing the names of this release",
-        add_release(&new)
-    )
+    service.has_checked_keys.store(true, Ordering::Relaxed);
+    Ok(())
 }
 
 /// Runs the comparison of [`check`], but stores nothing. It returns the rows that `check` would store.
@@ -56,6 +63,26 @@ pub(crate) async fn check_only(
     service: &Service,
     starter: Starter,
 ) -> Result<Vec<ReleaseRow>, Error> {
+    let mut keys = None;
+    // A relay, or a tool that only migrates, need not declare the tenants.
+    if service.tenants.is_some()
+        || matches!(
+            starter,
+            Starter::App {
+                has_consumers: true
+            }
+        )
+    {
+        keys = service
+            .compare_keys(&mut *service.connection().await?)
+            .await?;
+    }
+    let mut new = compare_names(service, starter).await?;
+    new.extend(keys);
+    Ok(new)
+}
+
+async fn compare_names(service: &Service, starter: Starter) -> Result<Vec<ReleaseRow>, Error> {
     let program = Program::of(service);
     // A relay or a tool reads no payloads.
     if program.is_empty() {
@@ -64,7 +91,7 @@ pub(crate) async fn check_only(
     let history = History::read(service).await?;
     let mut new = history.unknown(program.rows());
     let mut is_first = program.crates().any(|name| !history.has_crate(name));
-    if starter == Starter::App {
+    if starter != Starter::Migration {
         // Instances without stored names can write events between the migration and the start.
         let mark = history.unknown([program.mark_of_app()]);
         is_first = !mark.is_empty();
@@ -78,7 +105,7 @@ pub(crate) async fn check_only(
     if is_first {
         changes.extend(upgrade::changes(&history, &program, &rows));
     }
-    if history.is_empty() && !rows.is_used().await? {
+    if history.has_no_names() && !rows.is_used().await? {
         changes.extend(outboxes::left_behind(service).await?);
     }
     refuse(service, changes).map(|()| new)

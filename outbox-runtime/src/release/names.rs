@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
+use crate::domain::KeyedEvent;
 use crate::handler::{EventRegistration, HandlerRegistration, RaisedEvents};
 use crate::saga::definition::SagaRegistration;
 use crate::saga::messages::TIMEOUT_EVENT;
@@ -29,22 +30,28 @@ pub(super) struct Declared {
     pub(super) sagas: BTreeMap<String, Saga>,
 }
 
-#[derive(PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
 pub(super) struct Event {
     /// The name of the type, without its module.
     pub(super) rust_name: String,
     /// The template of the business key, or empty.
     pub(super) key: String,
+    pub(super) is_unique_across_tenants: bool,
     pub(super) payload: Shape,
 }
 
-#[derive(PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(default)]
 pub(super) struct Handler {
     pub(super) consumer: String,
     pub(super) event: String,
     pub(super) versions: (u32, u32),
     /// The template, or empty.
     pub(super) key: String,
+    /// The template in the `of` of its sequence, or empty.
+    pub(super) stream: String,
+    pub(super) is_unique_across_tenants: bool,
     /// The name of the external call, or empty.
     pub(super) call: String,
     pub(super) answer: Shape,
@@ -74,6 +81,7 @@ impl Program {
             let event = Event {
                 rust_name: one.rust_type.rsplit("::").take(1).collect(),
                 key: one.key.to_owned(),
+                is_unique_across_tenants: KeyedEvent::is_unique(one.name),
                 payload: Shape::of_type(one.trace),
             };
             let events = &mut program.crate_of(one.rust_type).events;
@@ -174,6 +182,8 @@ impl Declared {
                 event: one.event_type.to_owned(),
                 versions: one.versions,
                 key: one.key_text.to_owned(),
+                stream: one.stream_text().unwrap_or_default().to_owned(),
+                is_unique_across_tenants: one.is_unique_across_tenants,
                 call: one.after.map_or("", |call| call.name).to_owned(),
                 answer: one
                     .after
@@ -193,7 +203,7 @@ impl Declared {
     }
 }
 
-fn row(crate_name: &str, names: String) -> ReleaseRow {
+pub(super) fn row(crate_name: &str, names: String) -> ReleaseRow {
     let hash = Sha256::new().chain_update(crate_name).chain_update(&names);
     ReleaseRow {
         crate_name: crate_name.to_owned(),

@@ -90,7 +90,7 @@ async fn step_or_park<DB: Backend>(
     };
     if !registration.is_unique_across_tenants && saga.is_of_other_tenant() {
         return Ok(Err(HandlerError::permanent(format!(
-            "the saga {name} {id:?} belongs to another tenant; call `Tenants::separate_keys` and requeue the message, or \
+            "the saga {name} {id:?} belongs to another tenant; separate the keys of the tenants and requeue the message, or \
              add `unique_across_tenants` if several tenants take part in one saga"
         ))));
     }

@@ -20,11 +20,10 @@ mod unannounced;
 mod waiters;
 mod write_connection;
 
-use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Deref;
-use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
+use std::sync::{Arc, OnceLock};
 use std::time::Instant;
 
 use tokio::sync::{Mutex, Semaphore};
@@ -59,8 +58,12 @@ pub(crate) struct ServiceState {
     pub(crate) tenants: Option<&'static Tenants>,
     /// The arguments of `accept_change`.
     pub(crate) accepted_changes: Vec<String>,
-    /// When the work without a tenant of each consumer, and of requests, is checked again.
-    pub(crate) policy_checks: std::sync::Mutex<BTreeMap<Option<&'static str>, Instant>>,
+    /// Whether the declaration of the tenants matches the stored keys.
+    pub(crate) has_checked_keys: AtomicBool,
+    /// Whether a transaction of the user has stored that declaration. It can be rolled back, so it proves nothing.
+    pub(crate) has_uncommitted_keys: AtomicBool,
+    /// The role of the tenants' transactions, if the test kit has replaced a superuser.
+    pub(crate) test_role: OnceLock<&'static str>,
     pub(crate) id_queries: IdQueries,
     pub(crate) clock: Clock,
     pub(crate) test_time: TestTime,
@@ -105,7 +108,9 @@ impl Service {
             tenants,
             accepted_changes,
             clock,
-            policy_checks: std::sync::Mutex::default(),
+            has_checked_keys: AtomicBool::new(false),
+            has_uncommitted_keys: AtomicBool::new(false),
+            test_role: OnceLock::new(),
             id_queries: IdQueries::default(),
             test_time: TestTime::default(),
             #[cfg(feature = "testing")]

@@ -25,8 +25,6 @@ pub(crate) struct WriteTransaction {
     // Fields are dropped in this order: the permit must be dropped after the transaction has ended.
     transaction: Connection,
     permit: Option<OwnedSemaphorePermit>,
-    /// Whether a unit of work may have set its tenant.
-    pub(crate) has_setting: bool,
     /// A batch of grouped handlers must take one batch lock before it locks a row: that of the first table that its consumer
     /// has ever locked. With one for each table, two batches would wait for each other.
     pub(crate) batch_lock: Option<Arc<OnceLock<&'static str>>>,
@@ -134,7 +132,6 @@ impl Service {
         Ok(WriteTransaction {
             transaction: transaction.await?,
             permit,
-            has_setting: false,
             batch_lock: None,
         })
     }

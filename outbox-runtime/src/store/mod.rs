@@ -63,7 +63,7 @@ pub use driver::render::{Names, NamesError};
 pub(crate) use driver::row::Row;
 pub(crate) use driver::session::{PooledSession, Session};
 pub(crate) use driver::signal::{Signal, Signals};
-pub(crate) use driver::transaction::{Begin, ServerState, TransactionStore};
+pub(crate) use driver::transaction::{Begin, EarlierSettings, ServerState, TransactionStore};
 pub(crate) use driver::value::Value;
 pub(crate) use error::{Cause, TRANSACTION_OVER, classify, unless_denied};
 pub(crate) use error::{ConflictMark, ErrorClass};

@@ -10,7 +10,7 @@ use super::explore::Run;
 use super::progress::{AttemptsBefore, Progress};
 use crate::app::{App, RunningApp};
 use crate::clock::Clock;
-use crate::domain::{DecodeError, Envelope, EventSet, Message, Metadata};
+use crate::domain::{DecodeError, Envelope, EventSet, Message, Metadata, Tenants};
 use crate::handler::HandlerRegistration;
 use crate::saga::definition::SagaRegistration;
 use crate::service::{Service, store_write};
@@ -71,11 +71,15 @@ pub struct TestApp<DB: Backend> {
 impl<DB: Backend> TestApp<DB> {
     /// Creates or migrates the outbox tables, and starts the app. Its broker is replaced, and its relay always runs.
     ///
+    /// Row-level security does not apply to a superuser, such as that of `#[sqlx::test]`. So from now on, the outbox's units
+    /// of work use the role `outbox_test_tenant`, which this creates. Your statements on the pool still see all rows.
+    ///
     /// # Errors
     /// The problems that [`App::start`] finds.
     pub async fn start(app: App<DB>) -> Result<Self, TestError> {
         let outbox = app.outbox().clone();
         outbox.migrate().await.map_err(TestError::of)?;
+        use_test_role(&outbox).await.map_err(TestError::of)?;
         let run = Run::join(&outbox.inner).await?;
         let broker = TestBroker::new(outbox.inner.service.clone(), run);
         let (sagas, app) = app.for_tests(broker.clone());
@@ -269,4 +273,14 @@ impl<DB: Backend> fmt::Debug for TestApp<DB> {
             .field("running", &self.running)
             .finish_non_exhaustive()
     }
+}
+
+/// Lets the transactions of tenants run under their policies, although the pool has a superuser.
+async fn use_test_role<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), sqlx::Error> {
+    if outbox.inner.tenants.is_some_and(Tenants::has_policies)
+        && let Some(role) = DB::test_role(&mut *outbox.pool().acquire().await?).await?
+    {
+        outbox.inner.test_role.get_or_init(|| role);
+    }
+    Ok(())
 }

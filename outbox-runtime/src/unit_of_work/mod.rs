@@ -9,7 +9,8 @@
 //!   In a transaction of the user (`transaction/joined.rs`), they are written at once, because the user can commit it at any time.
 //! - `transaction/commit.rs` writes the rest and commits. If there is no transaction yet, PostgreSQL needs only one statement.
 //! - `events/event_statement.rs` uses a `Stage` without an `Access`: another database library writes its events.
-//! - `tenant.rs` checks the tenant. The `Access` sets it in the transaction, and the `Stage` adds it to keys.
+//! - `tenant.rs` checks the tenant. The `Access` sets it in the transaction (`transaction/tenant_setting.rs`), and the
+//!   `Stage` adds it to keys.
 //! - `group/` lets the units of work of several handlers share their statements.
 //! - `once/` adds the key and the answer of a request to the transaction.
 //! - `retry.rs` repeats an operation after a conflict, and `retry_lock.rs` lets its last attempt lock its aggregates.

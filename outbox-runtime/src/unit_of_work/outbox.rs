@@ -157,12 +157,16 @@ impl<DB: Backend> Outbox<DB> {
     /// # Errors
     /// [`Error::DatabaseTooOld`] or [`Error::UnsupportedDatabase`] for such a server, [`Error::NotMigrated`] if the
     /// tables are missing or outdated, [`Error::MigrationsTooNew`] if they are too new,
-    /// [`Error::Database`] if the database fails.
+    /// [`Error::ReleaseRefused`] if the stored keys don't match the declaration of the tenants, [`Error::Database`] if the database fails.
     ///
     /// # Cancel safety
     /// Cancelling it has no effect.
     pub async fn check_migrations(&self) -> Result<(), Error> {
-        self.inner.store.check_migrations().await
+        self.inner.store.check_migrations().await?;
+        match self.inner.has_unchecked_keys() {
+            true => self.inner.check_keys(None).await,
+            false => Ok(()),
+        }
     }
 
     /// Notifies the relays of new events. Call it after the commit of a [`statement`](Self::statement), and of a

@@ -2,9 +2,9 @@ use std::sync::Mutex;
 
 use super::outbox::Outbox;
 use super::work::UnitOfWork;
-use crate::domain::{ContextError, EventSet, KeyScope, MessageContext, Tenants};
+use crate::domain::{ContextError, EventSet, Isolation, KeyScope, MessageContext, Tenants};
 use crate::lock::lock;
-use crate::store::{Backend, Error};
+use crate::store::{AggregateKind, Backend, Error};
 
 /// Tenants.
 impl<DB: Backend> UnitOfWork<'_, DB> {
@@ -48,6 +48,60 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         Ok(())
     }
 
+    /// Lets work without a tenant use tables with row-level security, such as the shared rows of a price list.
+    ///
+    /// By default, PostgreSQL refuses such a query, because a job that sees no rows would do nothing and succeed. After this
+    /// call, the policies apply with an empty tenant. It has no effect on work with a tenant.
+    ///
+    /// ```
+    /// # use outbox_runtime::prelude::*;
+    /// # #[aggregate] pub struct Plan { id: i64, root: AggregateRoot }
+    /// async fn public_plan<DB: Stores<Plan>>(outbox: &Outbox<DB>, id: i64) -> Result<Plan> {
+    ///     let mut uow = outbox.begin(MessageContext::new().without_tenant()).await?;
+    ///     uow.allow_hidden_rows();
+    ///     uow.get(&id).await
+    /// }
+    /// ```
+    pub fn allow_hidden_rows(&mut self) {
+        if let (Some(tenants), None) = (self.outbox.inner.tenants, self.tenant()) {
+            // A member of a group has no setting of its own.
+            self.access.use_tenant(tenants, None);
+            if let Some(setting) = &mut self.access.setting {
+                setting.allow_hidden_rows();
+            }
+        }
+    }
+
+    /// Sets its tenant in a joined transaction, for the user's SQL. A drop can't undo that, so it replaces no other tenant.
+    pub(super) async fn take_over_tenant(&mut self) -> Result<(), Error> {
+        let mut result = self.access.writer(&self.outbox).await.map(drop);
+        let setting = self.access.setting.as_ref();
+        if setting.is_some_and(|setting| setting.replaces_tenant(self.tenant())) {
+            result = Err(Error::foreign_connection());
+        }
+        match result {
+            Ok(()) => Ok(()),
+            refused => self.access.restore(&self.outbox, refused).await,
+        }
+    }
+
+    /// Fails if a tenant would use an aggregate whose tables have no policy.
+    pub(super) async fn require_policies(&mut self, kind: &AggregateKind<DB>) -> Result<(), Error> {
+        let tenants = self.outbox.inner.tenants;
+        let is_needed = tenants.is_some_and(Tenants::has_policies) && !kind.is_without_tenant;
+        let Some(table) = kind
+            .table()
+            .filter(|_| is_needed && self.tenant().is_some())
+        else {
+            return Ok(());
+        };
+        let facts = self.facts(table).await?;
+        self.step.begin()?;
+        facts.require_policies(kind.name)?;
+        self.step.finish();
+        Ok(())
+    }
+
     /// The scope of the keys of its tenant.
     pub(crate) const fn key_scope(&self) -> &KeyScope {
         &self.stage.scope
@@ -64,7 +118,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             return Ok(());
         };
         tenants.check_tenant(value)?;
-        if self.access.is_used || self.stage.has_rows() {
+        if self.access.is_used && self.tenant().is_some() || self.stage.has_rows() {
             return Err(ContextError::TenantTooLate);
         }
         self.stage.scope = tenants.scope(Some(value));
@@ -99,14 +153,14 @@ pub(super) fn declare<DB: Backend>(
 ) -> Result<&'static Tenants, Error> {
     let invalid = |reason| Error::InvalidTenants { reason };
     tenants.check().map_err(invalid)?;
-    match tenants.setting_for(None) {
+    match tenants.isolation {
         Some(_) if !DB::CAPABILITIES.has_settings => {
             return Err(invalid(format!(
                 "{} has neither settings nor schemas; remove `setting` or `schemas`, and put the tenant into your ids",
                 DB::NAME
             )));
         }
-        Some(("search_path", _)) if !has_schema => {
+        Some(Isolation::Schemas { .. }) if !has_schema => {
             return Err(invalid(
                 "with `schemas`, the outbox tables would not be found; set their schema with `OutboxBuilder::schema`".to_owned(),
             ));

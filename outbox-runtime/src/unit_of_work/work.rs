@@ -101,15 +101,20 @@ pub(super) struct OpenSavepoint {
 
 /// Beginning a unit of work.
 impl<DB: Backend> Outbox<DB> {
-    /// Begins a unit of work. It uses no connection before the first load or write.
+    /// Begins a unit of work. It uses no connection before the first load or write, except once in a process with tenants.
     ///
     /// # Errors
     /// [`Error::Context`] if the context is invalid, or lacks a required [tenant](crate::Tenants).
+    /// [`Error::ReleaseRefused`] if the stored keys don't match the declaration of the tenants.
     ///
     /// # Cancel safety
     /// Cancelling it has no effect.
     pub async fn begin(&self, context: MessageContext) -> Result<UnitOfWork<'static, DB>, Error> {
-        let mut unit = UnitOfWork::new(self.clone(), Link::Idle, self.complete(context)?);
+        let context = self.complete(context)?;
+        if self.inner.has_unchecked_keys() {
+            Box::pin(self.inner.check_keys(None)).await?;
+        }
+        let mut unit = UnitOfWork::new(self.clone(), Link::Idle, context);
         note_begin(&mut unit.retry_lock);
         Ok(unit)
     }
@@ -230,12 +235,16 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     ///
     /// # Errors
     /// [`Error::Database`] if no transaction can begin, [`Error::Busy`] if SQLite's write lock is not
-    /// available, and the errors of the staged changes, such as [`Error::VersionConflict`].
+    /// available, and the errors of the staged changes, such as [`Error::VersionConflict`]. [`Error::Isolation`] if
+    /// row-level security does not apply, or if a joined transaction has another tenant.
     ///
     /// # Cancel safety
     /// See [`UnitOfWork`].
     pub async fn connection(&mut self) -> Result<&mut DB::Connection, Error> {
         self.flush().await?;
+        if self.is_joined {
+            Box::pin(self.take_over_tenant()).await?;
+        }
         self.needs_check = true;
         self.step.tracker.lent_connection();
         self.access.writer(&self.outbox).await
@@ -252,7 +261,11 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
         self.step.tracker.rolled_back();
         match self.access.link {
             Link::Transaction(transaction) => transaction.rollback().await,
-            _ => Ok(()),
+            _ => {
+                // It fails if a statement has aborted the user's transaction, whose rollback restores the tenant.
+                let _ = self.access.restore(&self.outbox, Ok(())).await;
+                Ok(())
+            }
         }
     }
 
@@ -272,7 +285,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             self.stage.take_rows()
         };
         if batch.is_empty() {
-            self.access.writer(&self.outbox).await?;
+            self.access.outbox_writer(&self.outbox).await?;
         } else {
             self.write_batch(batch).await?;
         }
@@ -292,10 +305,13 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             self.check_transaction().await?;
         }
         let lost = self.access.lost(&self.outbox);
-        let connection = self.access.writer(&self.outbox).await?;
         // If a later statement is refused, the owner of the transaction could still commit the earlier ones.
         let needs_savepoint = self.is_joined && !batch.is_one_statement();
         let write = async {
+            let connection = match batch.rows.is_empty() {
+                true => self.access.outbox_writer(&self.outbox).await?,
+                false => self.access.writer(&self.outbox).await?,
+            };
             if needs_savepoint {
                 return Box::pin(write_atomically(connection, &self.outbox, batch)).await;
             }
@@ -308,6 +324,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             written = write => written,
             () = lost => Err(Error::database("writing a unit of work")(dead_connection())),
         };
+        let written = self.access.restore(&self.outbox, written).await;
         self.needs_check &= written.is_err() || !checks;
         written
             .inspect_err(|error| self.outbox.notice(error))
@@ -346,7 +363,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     pub(super) async fn check_transaction(&mut self) -> Result<(), Error> {
         // After an implicit end, an own transaction is followed by another one, whose commit fails.
         if self.needs_check && (self.is_joined || !DB::CAPABILITIES.commits_implicitly) {
-            DB::check_transaction(self.access.writer(&self.outbox).await?)
+            DB::check_transaction(self.access.outbox_writer(&self.outbox).await?)
                 .await
                 .map_err(Error::database(store::CONTINUING))
                 .map_err(|error| self.retry_lock.explain(error))?;

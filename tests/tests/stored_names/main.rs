@@ -27,7 +27,8 @@ on_each_database!(
 );
 
 const OWN: &str = "stored_names";
-const RELEASES: &str = "SELECT count(*) FROM outbox_release WHERE crate_name <> 'outbox_tests'";
+const RELEASES: &str =
+    "SELECT count(*) FROM outbox_release WHERE crate_name NOT IN ('outbox_tests', '@plain_keys')";
 const CONSUMER: (&str, &str) = ("inbox_consumer", "consumer");
 const SCHEDULED_TYPE: (&str, &str) = ("outbox_scheduled", "event_type");
 const SCHEDULED: (&str, &str) = ("outbox_scheduled", "payload");
@@ -42,7 +43,7 @@ type Change = (
 );
 
 #[rustfmt::skip]
-const DANGEROUS: [Change; 16] = [
+const DANGEROUS: [Change; 17] = [
     ("fees", "charges", Some(CONSUMER), "consumer charges"),
     ("confirm", "inform", None, "call inform"),
     ("stay.booked", "stay.made", Some(("outbox_message", "event_type")), "event stay.made"),
@@ -56,6 +57,7 @@ const DANGEROUS: [Change; 16] = [
     ("Half", "Semi", Some(("stays", "board")), "variant Semi of stays.board"),
     (":fee", ":v1", None, "key {event.stay}:v1 of fees"),
     ("{event.stay}:fee", "{event.percent}:fee", None, "key {event.percent}:fee of fees"),
+    (":reviews", ":asked", None, "key {event_type}:asked of reviews"),
     (":booked", ":made", None, "key {stay}:made of stay.booked"),
     ("no_show", "absent", Some(("inbox_saga", "timeouts")), "saga arrivals"),
     ("reminders", "mails_sent", Some(("inbox_saga", "state")), "field mails_sent of arrivals"),

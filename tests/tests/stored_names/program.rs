@@ -82,7 +82,11 @@ async fn confirmed<DB: Backend>(
     Ok(())
 }
 
-#[idempotent_handler(consumer = "reviews", key = "{message_id}")]
+#[idempotent_handler(
+    consumer = "reviews",
+    key = "{message_id}",
+    sequence(of = "{event_type}:reviews", number = event.guest, late = skip)
+)]
 async fn ask_for_review<DB: Backend>(_: &ReviewDue, _: &mut UnitOfWork<'_, DB>) -> Result<()> {
     Ok(())
 }
@@ -158,7 +162,8 @@ pub async fn run_once<DB: Db>(fixture: &Fixture<DB>) -> String {
 
 /// Replaces the stored names of this crate, and of those that were staged.
 pub async fn stage<DB: Db>(fixture: &Fixture<DB>, crate_name: &str, names: &str) {
-    let of_crates = "DELETE FROM outbox_release WHERE crate_name NOT IN ('', 'outbox_tests')";
+    let of_crates =
+        "DELETE FROM outbox_release WHERE crate_name NOT IN ('', '@plain_keys', 'outbox_tests')";
     fixture.run_sql(of_crates).await;
     add_release(fixture, crate_name, names).await;
 }

@@ -3,27 +3,25 @@
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::TestApp;
-use outbox_tests::bank::Account;
-use outbox_tests::{Fixture, Log, RoundTrips, postgres};
+use outbox_tests::{Fixture, RoundTrips, postgres};
 use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
 use sqlx::{PgPool, Postgres};
 
-use crate::shop::{of, outbox, tenants};
-use crate::startup::{assert_each_once, warnings};
+use crate::shop::{app_without_tables, nobody, of, tenants};
 
 type Uow<'a> = UnitOfWork<'a, Postgres>;
 type BoxError = Box<dyn std::error::Error + Send + Sync>;
 
 const TENANTS: [&str; 2] = ["blue", "gr\"een"];
-const TABLES: &str =
+pub const TABLES: &str =
     "CREATE TABLE stock (id bigint PRIMARY KEY, units bigint NOT NULL, version bigint NOT NULL);
     CREATE TABLE totals (units bigint NOT NULL);";
 
 #[aggregate(table = "stock")]
 pub struct Stock {
-    id: i64,
-    units: i64,
-    root: AggregateRoot,
+    pub id: i64,
+    pub units: i64,
+    pub root: AggregateRoot,
 }
 
 #[domain_event(version = 1)]
@@ -33,7 +31,7 @@ struct Delivered {
 }
 
 #[domain_event(version = 1)]
-struct Audited {}
+pub struct Audited {}
 
 #[idempotent_handler(consumer = "stock.add", key = "{message_id}")]
 async fn add(event: Envelope<Delivered>, uow: &mut Uow<'_>) -> Result<()> {
@@ -69,10 +67,8 @@ async fn total(events: &[Envelope<Delivered>], uow: &mut Uow<'_>) -> Result<(), 
 }
 
 fn app(outbox: &Outbox<Postgres>) -> App<Postgres> {
-    App::new(outbox.clone())
-        .select_consumers(|name| name.starts_with("stock."))
+    app_without_tables(outbox, "stock.")
         .consumer_options(ConsumerOptions::new().concurrency(1).batch(50))
-        .without_table_check::<Account>()
 }
 
 /// Each tenant gets 40 deliveries, to the stocks with these ids.
@@ -118,19 +114,21 @@ async fn run(outbox: &Outbox<Postgres>, first_ids: [i64; 2]) {
             .await
             .unwrap();
         assert_eq!(sums, (80 * units, 40 * units), "{tenant}");
-        drop(uow);
-        let context = MessageContext::new().without_tenant();
-        let mut uow = outbox.join(&mut transaction, context).await.unwrap();
-        assert!(!matches!(uow.find::<Stock>(&0).await, Ok(Some(_))));
+        uow.commit().await.unwrap();
+        let mut uow = outbox.join(&mut transaction, nobody()).await.unwrap();
+        assert!(uow.find::<Stock>(&0).await.is_err());
     }
 }
 
+/// Roles belong to the server, so it has the name of the test's database.
+pub async fn role_of(fixture: &Fixture<Postgres>) -> String {
+    let name = fixture.texts("SELECT current_database()::text");
+    name.await.remove(0)
+}
+
 /// Creates the tables with their policies. Returns a pool whose role is subject to them.
-async fn with_policies(fixture: &Fixture<Postgres>) -> PgPool {
-    let role = fixture
-        .texts("SELECT current_database()::text")
-        .await
-        .remove(0);
+pub async fn with_policies(fixture: &Fixture<Postgres>) -> PgPool {
+    let role = role_of(fixture).await;
     let mut sql =
         format!("{TABLES} CREATE ROLE {role} IN ROLE pg_read_all_data, pg_write_all_data;");
     for table in ["stock", "totals"] {
@@ -153,9 +151,8 @@ async fn with_policies(fixture: &Fixture<Postgres>) -> PgPool {
 #[ignore = "needs PostgreSQL"]
 async fn each_transaction_has_its_tenant_for_row_level_security() {
     let fixture = postgres().await;
-    let declared = tenants().setting("app.tenant").separate_keys();
-    let restricted =
-        Outbox::builder("test", with_policies(&fixture).await).tenants(declared.clone());
+    let declared = tenants().setting("app.tenant");
+    let restricted = Outbox::builder("test", with_policies(&fixture).await).tenants(declared);
     let restricted = &restricted.build().unwrap();
     run(restricted, [0, 100]).await;
 
@@ -167,16 +164,6 @@ async fn each_transaction_has_its_tenant_for_row_level_security() {
         .unwrap();
     uow.set_header("tenant", TENANTS[1]).unwrap();
     assert_eq!(uow.get::<Stock>(&100).await.unwrap().units, 2_000);
-
-    assert_eq!(warnings(app(restricted)).await, [""; 0]);
-    let lines = warnings(app(&outbox(&fixture, declared))).await;
-    assert_each_once(
-        &lines,
-        &[
-            "row-level security does not apply to this role",
-            "stock, totals",
-        ],
-    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -215,15 +202,19 @@ async fn each_transaction_has_the_schema_of_its_tenant() {
 #[ignore = "needs PostgreSQL"]
 async fn only_a_setting_costs_statements() {
     let fixture = postgres().await;
+    with_policies(&fixture).await;
     fixture
-        .run_sql(&format!("{TABLES} INSERT INTO stock VALUES (1, 0, 1)"))
+        .run_sql("INSERT INTO stock VALUES (1, 0, 1, 'blue')")
         .await;
     let trips = RoundTrips::count(&fixture).await;
-    for (declared, expected) in [
-        (tenants().separate_keys(), 2),
-        (tenants().setting("app.tenant"), 5),
+    let options = (*trips.pool.connect_options()).clone();
+    let options = options.options([("role", role_of(&fixture).await)]);
+    let restricted = trips.pool.options().clone().connect_lazy_with(options);
+    for (declared, pool, expected) in [
+        (tenants(), &trips.pool, 2),
+        (tenants().setting("app.tenant"), &restricted, 5),
     ] {
-        let outbox = Outbox::builder("test", trips.pool.clone())
+        let outbox = Outbox::builder("test", pool.clone())
             .tenants(declared)
             .build()
             .unwrap();
@@ -237,69 +228,5 @@ async fn only_a_setting_costs_statements() {
             uow.commit().await.unwrap();
         }
         assert_eq!(trips.take(), expected);
-    }
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn work_without_a_tenant_is_reported_if_a_policy_hides_all_rows() {
-    let fixture = postgres().await;
-    let pool = with_policies(&fixture).await;
-    let is_reported = async |sql: &'static str| {
-        let (log, _guard) = Log::record();
-        let outbox = Outbox::builder("test", pool.clone()).tenants(tenants().setting("app.tenant"));
-        let context = MessageContext::new().without_tenant();
-        let mut uow = outbox.build().unwrap().begin(context).await.unwrap();
-        // A connection that has had a tenant has an empty setting.
-        for sql in ["SET LOCAL app.tenant = ''", sql] {
-            sqlx::raw_sql(sql)
-                .execute(uow.connection().await.unwrap())
-                .await
-                .unwrap();
-        }
-        uow.commit().await.unwrap();
-        log.text().contains("hides the rows of all tenants")
-    };
-    let update = "UPDATE totals SET units = units + 1";
-    assert!(!is_reported(update).await);
-    fixture
-        .run_sql("INSERT INTO totals VALUES (10, 'blue')")
-        .await;
-    assert!(is_reported(update).await);
-    assert!(is_reported("INSERT INTO totals VALUES (0)").await);
-    assert!(is_reported("SELECT FROM totals").await);
-    fixture
-        .run_sql("CREATE POLICY all_read ON totals FOR SELECT USING (true)")
-        .await;
-    assert!(!is_reported("SELECT FROM totals").await);
-    assert!(is_reported("UPDATE totals SET units = units").await);
-    assert!(!is_reported("SELECT 1").await);
-    assert!(!is_reported("SET LOCAL app.tenant = 'green'; DELETE FROM totals").await);
-    fixture
-        .run_sql("ALTER POLICY own ON totals USING (current_setting('app.tenant') IN (tenant, ''))")
-        .await;
-    assert!(!is_reported(update).await);
-    assert_eq!(
-        fixture
-            .texts("SELECT units::text FROM totals ORDER BY 1")
-            .await,
-        ["1", "11"]
-    );
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn an_event_in_the_users_transaction_leaves_its_tenant_alone() {
-    let fixture = postgres().await;
-    let outbox = outbox(&fixture, tenants().setting("app.tenant"));
-    let mut tx = fixture
-        .pool
-        .begin_with("BEGIN; SET LOCAL app.tenant = 'blue'")
-        .await
-        .unwrap();
-    for context in [of("green"), MessageContext::new().without_tenant()] {
-        outbox.raise_in(&mut tx, context, Audited {}).await.unwrap();
-        let tenant = sqlx::query_scalar::<_, String>("SELECT current_setting('app.tenant')");
-        assert_eq!(tenant.fetch_one(&mut *tx).await.unwrap(), "blue");
     }
 }

@@ -37,7 +37,7 @@ fn from<E: DomainEvent>(tenant: &str, event: E) -> Envelope<E> {
 }
 
 async fn two_tenants_with_equal_ids_run_the_whole_process<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let outbox = &outbox(&fixture, tenants().separate_keys());
+    let outbox = &outbox(&fixture, tenants());
     let start = time::OffsetDateTime::from_unix_timestamp(1_835_308_800).unwrap();
     assert_eq!(start.date().to_string(), "2028-02-28");
     let app = TestApp::start_at(app(outbox), start).await.unwrap();
@@ -77,7 +77,7 @@ async fn two_tenants_with_equal_ids_run_the_whole_process<DB: TestDatabase>(fixt
 }
 
 async fn unique_values_count_once_for_all_tenants<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let outbox = &outbox(&fixture, tenants().separate_keys());
+    let outbox = &outbox(&fixture, tenants());
     let app = start(outbox).await;
     for (tenant, is_first) in [("blue", true), ("green", false)] {
         let mut uow = outbox.begin(of(tenant)).await.unwrap();
@@ -120,12 +120,10 @@ async fn work_without_a_tenant_is_refused<DB: TestDatabase>(fixture: Fixture<DB>
         error,
         Error::Context(ContextError::InvalidTenant { .. })
     ));
-    let mut uow = strict
-        .begin(MessageContext::new().without_tenant())
-        .await
-        .unwrap();
+    let mut uow = strict.begin(nobody()).await.unwrap();
     assert_eq!(uow.tenant(), None);
     uow.connection().await.unwrap();
+    uow.set_header("tenant", "green").unwrap();
     let late = uow.set_header("tenant", "blue");
     assert!(matches!(
         late,
@@ -173,11 +171,7 @@ async fn end_day<DB: Backend>(_: Envelope<DayEnded>, uow: &mut UnitOfWork<'_, DB
 }
 
 async fn a_job_without_a_tenant_starts_work_for_each<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let app = start(&outbox(
-        &fixture,
-        tenants().default_tenant("blue").separate_keys(),
-    ))
-    .await;
+    let app = start(&outbox(&fixture, tenants().default_tenant("blue"))).await;
     app.deliver(&envelope(DayEnded {})).await.unwrap();
     app.handle_all().await.unwrap();
     assert_eq!(
@@ -192,7 +186,8 @@ async fn a_saga_refuses_the_message_of_another_tenant<DB: TestDatabase>(fixture:
     old.deliver(&envelope(Placed { order: 7 })).await.unwrap();
     old.handle_all().await.unwrap();
     old.shutdown().await.unwrap();
-    let app = start(&outbox(&fixture, tenants().default_tenant("blue"))).await;
+    let shared = tenants().default_tenant("blue").keep_shared_keys();
+    let app = start(&outbox(&fixture, shared)).await;
     app.deliver(&from("green", Paid { order: 7 }))
         .await
         .unwrap();
@@ -253,7 +248,7 @@ async fn a_running_service_gets_tenants_and_repeats_nothing<DB: TestDatabase>(
 async fn a_redelivery_is_recognised_after_its_key_got_the_tenant<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let shared = start(&outbox(&fixture, tenants())).await;
+    let shared = start(&outbox(&fixture, tenants().keep_shared_keys())).await;
     let reminders = ["blue", "green"].map(|tenant| from(tenant, ReminderDue { order: 1 }));
     let placed = from("blue", Placed { order: 7 });
     shared.deliver(&placed).await.unwrap();
@@ -266,7 +261,8 @@ async fn a_redelivery_is_recognised_after_its_key_got_the_tenant<DB: TestDatabas
     let wanted = shared.published::<PaymentWanted>().unwrap().remove(0);
     shared.shutdown().await.unwrap();
 
-    let declared = outbox(&fixture, tenants().separate_keys());
+    let builder = Outbox::builder("test", fixture.pool.clone()).tenants(tenants());
+    let declared = builder.accept_change("shared keys").build().unwrap();
     let separate = start(&declared).await;
     let _web = app(&declared)
         .without_relay()
@@ -293,7 +289,7 @@ async fn a_redelivery_is_recognised_if_an_old_instance_has_handled_it_since_the_
 >(
     fixture: Fixture<DB>,
 ) {
-    let new = start(&outbox(&fixture, tenants().separate_keys())).await;
+    let new = start(&outbox(&fixture, tenants())).await;
     let reminder = from("blue", ReminderDue { order: 1 });
     new.deliver(&reminder).await.unwrap();
     new.handle_all().await.unwrap();

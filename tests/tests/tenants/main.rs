@@ -8,7 +8,12 @@
     unreachable_pub
 )]
 
+mod declarations;
 mod isolation;
+mod joined;
 mod keys;
+mod persons;
+mod policies;
+mod seeded;
 mod shop;
 mod startup;

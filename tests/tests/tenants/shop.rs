@@ -9,6 +9,10 @@ use outbox_runtime::{IdempotencyKey, Once, OnceRequest, Tenants};
 use outbox_tests::bank::Account;
 use outbox_tests::{Fixture, TestDatabase};
 
+use crate::isolation::Stock;
+use crate::policies::{Memo, Plan};
+use crate::seeded::Cart;
+
 pub const DAY: Duration = Duration::from_secs(86_400);
 
 #[domain_event(version = 1, key = "{order}")]
@@ -52,7 +56,7 @@ pub struct Done {
     pub what: String,
 }
 
-fn done<DB: Backend>(uow: &mut UnitOfWork<'_, DB>, what: &str) -> Result<()> {
+pub fn done<DB: Backend>(uow: &mut UnitOfWork<'_, DB>, what: &str) -> Result<()> {
     let what = what.to_owned();
     uow.raise(Done { what })
 }
@@ -139,6 +143,10 @@ pub fn tenants() -> Tenants {
     Tenants::header("tenant")
 }
 
+pub fn nobody() -> MessageContext {
+    MessageContext::new().without_tenant()
+}
+
 pub fn of(tenant: &str) -> MessageContext {
     MessageContext::new().header("tenant", tenant)
 }
@@ -151,10 +159,17 @@ pub fn outbox<DB: TestDatabase>(fixture: &Fixture<DB>, tenants: Tenants) -> Outb
 }
 
 pub fn app<DB: Backend>(outbox: &Outbox<DB>) -> App<DB> {
+    app_without_tables(outbox, "shop.").without_table_check::<Stock>()
+}
+
+/// An app that needs only the table of `Stock`.
+pub fn app_without_tables<DB: Backend>(outbox: &Outbox<DB>, prefix: &'static str) -> App<DB> {
     App::new(outbox.clone())
-        .select_consumers(|name| name.starts_with("shop."))
+        .select_consumers(move |name| name.starts_with(prefix))
         .without_table_check::<Account>()
-        .without_table_check::<crate::isolation::Stock>()
+        .without_table_check::<Cart>()
+        .without_table_check::<Memo>()
+        .without_table_check::<Plan>()
 }
 
 pub async fn start<DB: Backend>(outbox: &Outbox<DB>) -> TestApp<DB> {

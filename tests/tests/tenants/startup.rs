@@ -2,6 +2,7 @@
 
 use outbox_runtime::prelude::*;
 use outbox_runtime::recurring::Cron;
+use outbox_runtime::testing::TestApp;
 use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
 
 use crate::shop::*;
@@ -13,6 +14,7 @@ on_each_database!(
     stored_rows_without_a_tenant_get_a_warning,
     #[mysql]
     a_switch_that_would_lose_running_sagas_is_refused,
+    a_job_that_needs_a_tenant_gets_no_declared_tick,
 );
 
 #[idempotent_handler(consumer = "import", key = "{event.order}", without_tenant)]
@@ -21,7 +23,7 @@ async fn import<DB: Backend>(_: Envelope<Paid>, _: &mut UnitOfWork<'_, DB>) -> R
 }
 
 /// The warnings about tenants.
-pub async fn warnings<DB: Backend>(app: App<DB>) -> Vec<String> {
+async fn warnings<DB: Backend>(app: App<DB>) -> Vec<String> {
     let (log, _guard) = Log::record();
     let running = app
         .broker(InProcessBroker::new())
@@ -38,7 +40,7 @@ pub async fn warnings<DB: Backend>(app: App<DB>) -> Vec<String> {
 }
 
 #[track_caller]
-pub fn assert_each_once(lines: &[String], parts: &[&str]) {
+fn assert_each_once(lines: &[String], parts: &[&str]) {
     for part in parts {
         assert_eq!(
             lines.iter().filter(|line| line.contains(part)).count(),
@@ -49,7 +51,10 @@ pub fn assert_each_once(lines: &[String], parts: &[&str]) {
 }
 
 async fn each_key_without_the_tenant_gets_a_warning<DB: TestDatabase>(fixture: Fixture<DB>) {
-    for shared in [tenants(), tenants().separate_keys_except(["blue", "green"])] {
+    for shared in [
+        tenants().keep_shared_keys(),
+        tenants().separate_keys_except(["blue", "green"]),
+    ] {
         let lines = warnings(app(&outbox(&fixture, shared))).await;
         let parts = [
             "the key of the handler `tenants::shop::invoice`",
@@ -65,10 +70,7 @@ async fn each_key_without_the_tenant_gets_a_warning<DB: TestDatabase>(fixture: F
         };
         assert!(!lines.iter().any(is_wrong), "{lines:#?}");
     }
-    for separate in [
-        tenants().separate_keys(),
-        tenants().separate_keys_except(["blue"]),
-    ] {
+    for separate in [tenants(), tenants().separate_keys_except(["blue"])] {
         assert_eq!(warnings(app(&outbox(&fixture, separate))).await, [""; 0]);
     }
     let separate = app(&outbox(&fixture, tenants().separate_keys()));
@@ -77,11 +79,6 @@ async fn each_key_without_the_tenant_gets_a_warning<DB: TestDatabase>(fixture: F
         &lines,
         &["`tenants::startup::import` lacks the tenant, because its messages can lack it"],
     );
-    let (log, _guard) = Log::record();
-    place(&outbox(&fixture, tenants()), of("blue"), 1)
-        .await
-        .unwrap();
-    assert!(log.text().contains("the key of a request lacks the tenant"));
 }
 
 async fn stored_rows_without_a_tenant_get_a_warning<DB: TestDatabase>(fixture: Fixture<DB>) {
@@ -96,26 +93,43 @@ async fn stored_rows_without_a_tenant_get_a_warning<DB: TestDatabase>(fixture: F
         .unwrap();
 
     let declared = tenants().separate_keys_except(["blue"]);
-    let job = |app: App<DB>| {
-        app.recurring(
-            "job",
-            Cron::new("0 0 29 2 *", "UTC").unwrap(),
-            ReportDue { order: 0 },
-        )
-    };
-    let lines = warnings(job(app(&outbox(&fixture, declared.clone())))).await;
+    let lines = warnings(app(&outbox(&fixture, declared.clone()))).await;
     let parts = [
         "running sagas",
         "scheduled events",
         "recurring events",
         "pending events",
-        "a declared schedule",
     ];
     assert_each_once(&lines, &parts);
     let with_default = outbox(&fixture, declared.default_tenant("blue"));
     assert_eq!(warnings(app(&with_default)).await, [""; 0]);
-    let lines = warnings(job(app(&with_default))).await;
-    assert_each_once(&lines, &["would run only for the default tenant"]);
+}
+
+/// With a default tenant, it would run for that one alone.
+async fn a_job_that_needs_a_tenant_gets_no_declared_tick<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let job = |app: App<DB>| {
+        let cron = Cron::new("0 0 * * *", "UTC").unwrap();
+        app.recurring("job", cron, ReportDue { order: 0 })
+    };
+    let with_default = outbox(&fixture, tenants().default_tenant("blue"));
+    for outbox in [&outbox(&fixture, tenants()), &with_default] {
+        let error = TestApp::start(job(app(outbox))).await.unwrap_err();
+        let refusal = "`tenants::shop::report` needs one; add `without_tenant`";
+        assert!(error.to_string().contains(refusal), "{error}");
+    }
+
+    // Another program declares the schedule.
+    let declaring = job(app(&with_default).select_consumers(|_| false));
+    let declaring = TestApp::start(declaring).await.unwrap();
+    declaring.advance(DAY).await.unwrap();
+    declaring.handle_all().await.unwrap();
+    let tick = declaring.published::<ReportDue>().unwrap().remove(0);
+    declaring.shutdown().await.unwrap();
+    let worker = start(&with_default).await;
+    worker.deliver(&tick).await.unwrap();
+    let error = worker.handle_all().await.unwrap_err().to_string();
+    assert!(error.contains("add `without_tenant`"), "{error}");
+    assert_eq!(effects(&worker, "blue"), "");
 }
 
 async fn a_switch_that_would_lose_running_sagas_is_refused<DB: TestDatabase>(fixture: Fixture<DB>) {
@@ -131,7 +145,10 @@ async fn a_switch_that_would_lose_running_sagas_is_refused<DB: TestDatabase>(fix
             tenants().separate_keys(),
             "of the tenant \"blue\" have keys without",
         ),
-        (tenants(), "of the tenant \"green\" have keys with the"),
+        (
+            tenants().keep_shared_keys(),
+            "of the tenant \"green\" have keys with the",
+        ),
     ] {
         let app = app(&outbox(&fixture, after)).broker(InProcessBroker::new());
         let error = app.start().await.unwrap_err().to_string();
@@ -145,7 +162,9 @@ async fn a_switch_that_would_lose_running_sagas_is_refused<DB: TestDatabase>(fix
     fixture
         .run_sql("DELETE FROM inbox_saga; DELETE FROM outbox_recurring")
         .await;
-    let lines = warnings(app(&outbox(&fixture, tenants().separate_keys()))).await;
+    let builder = Outbox::builder("test", fixture.pool.clone()).tenants(tenants());
+    let accepted = builder.accept_change("keys of the tenant blue");
+    let lines = warnings(app(&accepted.build().unwrap())).await;
     assert_each_once(
         &lines,
         &["1 scheduled events", "the inbox has keys without a tenant"],

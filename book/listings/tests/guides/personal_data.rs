@@ -5,7 +5,6 @@ use std::sync::{Arc, Mutex};
 use outbox_personal_data::{
     KeyStore, MasterKeys, Personal, PersonalDataError, SubjectKey, SubjectKeys, test_keys,
 };
-use outbox_runtime::Tenants;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope, event, raised};
 use sqlx::Postgres;
@@ -203,21 +202,15 @@ async fn a_member_is_welcomed_and_erased_and_the_master_key_is_rotated() -> Test
 async fn a_member_of_one_tenant_is_erased() -> TestResult {
     let pool = outbox().await?.pool().clone();
     let store = KeyStore::migrate_with(&pool, MasterKeys::parse(OLD)?).await?;
-    let tenants = Tenants::header("tenant").separate_keys();
-    let outbox = Outbox::builder("shop", pool).tenants(tenants).build()?;
     // ANCHOR: existing
     let keys = SubjectKeys::new(store).existing_tenants(["blue"]);
     // ANCHOR_END: existing
     let green = keys.for_tenant("green").of("member-7").await?;
     let other = green.encrypt("bob@example.com")?;
-    let context = MessageContext::new().header("tenant", "blue");
-    let (uow, note) = (outbox.begin(context).await?, Note::new("dpo", "request")?);
-    // ANCHOR: tenant
-    let keys = keys.for_tenant(uow.tenant());
-    let key = keys.of("member-7").await?; // stored as `member-7@blue`
-    let email = key.encrypt("ada@example.com")?;
-    keys.erase_existing("member-7", note).await?; // green's `member-7` keeps its key
-    // ANCHOR_END: tenant
+    let keys = keys.for_tenant("blue");
+    let email = keys.of("member-7").await?.encrypt("ada@example.com")?;
+    let note = Note::new("dpo", "request")?;
+    keys.erase_existing("member-7", note).await?;
     assert!(keys.decrypt(&email).await?.is_none());
     assert!(keys.decrypt(&other).await?.is_some());
     Ok(())

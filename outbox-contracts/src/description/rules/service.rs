@@ -31,9 +31,9 @@ impl Comparison<'_> {
     pub(super) fn tenants(&mut self) {
         match (plain_keys(self.old), plain_keys(self.new)) {
             (None, Some(except)) if except.is_empty() => self.report(
-                "`separate_keys` is added".to_owned(),
+                "the keys get their tenant".to_owned(),
                 OTHER_KEYS,
-                "list the existing tenants in `separate_keys_except`",
+                "call `keep_shared_keys`, or list the existing tenants in `separate_keys_except`",
             ),
             (Some(old), new) if new != Some(old) => self.report(
                 format!("the tenants without separate keys change from {} to {}", quoted(old), new.map_or("all".to_owned(), quoted)),

@@ -129,7 +129,7 @@ pub(crate) const AGGREGATE_FIELD: Hints = &[
     ),
     ("rename", "write `column = \"...\"` to rename the column"),
     (
-        "require_event stored_copy offset_in_key",
+        "require_event stored_copy offset_in_key without_tenant",
         "write it in `#[aggregate(...)]` on the struct",
     ),
     (
@@ -171,7 +171,7 @@ pub(crate) const ENTITY: Hints = &[
         "write `archive = \"deleted_at\"` on the field that contains the entity",
     ),
     (
-        "require_event stored_copy",
+        "require_event stored_copy without_tenant",
         "write it in the aggregate's attribute, which also covers its entities",
     ),
     (

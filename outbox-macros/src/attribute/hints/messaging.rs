@@ -297,7 +297,7 @@ pub(crate) const MESSAGE: Hints = &[
     ),
     (
         "tenant tenants tenant_id with_tenant per_tenant require_tenant unique_per_tenant",
-        "declare tenants with `OutboxBuilder::tenants`; then each message needs one, and `Tenants::separate_keys` adds it to keys",
+        "declare tenants with `OutboxBuilder::tenants`; then each message needs one, and each key contains it",
     ),
 ];
 
@@ -305,11 +305,11 @@ pub(crate) const MESSAGE: Hints = &[
 pub(crate) const PLACEHOLDER: Hints = &[
     (
         "tenant tenant_id",
-        "call `Tenants::separate_keys` instead, which adds the tenant to keys",
+        "declare tenants with `OutboxBuilder::tenants` instead, which adds the tenant to keys",
     ),
     (
         "header headers",
-        "a key can't contain a header; `Tenants::separate_keys` adds the tenant, and other values need a field in the event",
+        "a key can't contain a header; `OutboxBuilder::tenants` adds the tenant, and other values need a field in the event",
     ),
     (
         "now timestamp occurred_at uuid random",

@@ -72,6 +72,7 @@ impl Sequence {
             Some(field) => field.expand(runtime),
             None => quote!(#runtime::StreamNumber::OfAggregate),
         };
+        let text = self.literal.value();
         let without_values = self.stream.without_values();
         let first = option(self.first.map(|first| quote!(#first)));
         quote! {{
@@ -87,6 +88,7 @@ impl Sequence {
             }
             #runtime::SequenceRule {
                 position: __position,
+                text: #text,
                 without_values: #without_values,
                 first: #first,
                 skips_late: #skips_late,

@@ -72,7 +72,14 @@ impl<DB: Backend> App<DB> {
 impl Setup {
     pub(super) fn check_schedules(&self) -> Vec<Problem> {
         let problems = self.declared.iter().filter_map(|one| one.as_ref().err());
-        problems.cloned().collect()
+        let declared = self.declared.iter().flatten();
+        let types = BTreeSet::from_iter(declared.map(|one| one.event.event_type.as_str()));
+        let refusing = HandlerRegistration::all().filter(|one| {
+            let is_job = types.contains(one.event_type) && (self.selection)(one);
+            is_job && one.needs_tenant && self.service.tenants.is_some()
+        });
+        let refusing = refusing.map(|one| Problem::at(one.file, one.line, one.refusal_of_ticks()));
+        problems.cloned().chain(refusing).collect()
     }
 
     pub(super) fn schedule_names(&self) -> Vec<String> {
@@ -83,24 +90,6 @@ impl Setup {
     /// Stores the declared schedules, and returns the task that raises their ticks.
     pub(super) async fn declare_schedules(&mut self) -> Result<RecurringTask, AppError> {
         let declared = Vec::from_iter(std::mem::take(&mut self.declared).into_iter().flatten());
-        if let Some(tenants) = self.service.tenants {
-            let result = match &tenants.default {
-                Some(tenant) => format!("run only for the default tenant {tenant:?}"),
-                None => "refuse them".to_owned(),
-            };
-            let types =
-                BTreeSet::from_iter(declared.iter().map(|one| one.event.event_type.as_str()));
-            let handlers =
-                HandlerRegistration::all().filter(|handler| types.contains(handler.event_type));
-            for handler in handlers.filter(|handler| handler.needs_tenant) {
-                let text = format!(
-                    "the ticks of a declared schedule have no tenant, so `{}` would {result}; add `without_tenant` to it, \
-                     and call `raise_for_tenant` for each tenant",
-                    handler.function
-                );
-                tracing::warn!("{}", Problem::at(handler.file, handler.line, text));
-            }
-        }
         let task = tokio::sync::Mutex::new(RecurringTask::new(
             self.service.clone(),
             self.health.clone(),

@@ -36,14 +36,19 @@ type CollectedHandlers = Result<Handlers, Vec<Problem>>;
 impl Setup {
     /// Each program would compile an `async fn` or an inlined one again.
     #[inline(never)]
-    pub(super) fn start(
+    pub(super) fn start<'a>(
         self,
-        tables: TableCheck<'_>,
-    ) -> BoxFuture<'_, Result<RunningApp, AppError>> {
-        Box::pin(self.check_and_start(tables))
+        tables: TableCheck<'a>,
+        policies: TableCheck<'a>,
+    ) -> BoxFuture<'a, Result<RunningApp, AppError>> {
+        Box::pin(self.check_and_start(tables, policies))
     }
 
-    async fn check_and_start(mut self, tables: TableCheck<'_>) -> Result<RunningApp, AppError> {
+    async fn check_and_start(
+        mut self,
+        tables: TableCheck<'_>,
+        policies: TableCheck<'_>,
+    ) -> Result<RunningApp, AppError> {
         self.starting.take_if(|_| !self.with_consumers);
         if let Some(starting) = &self.starting {
             starting.begin();
@@ -58,11 +63,15 @@ impl Setup {
         let grace = self.deadline / 4 * 3;
         // Without consumers, the tables can belong to another group.
         let group = self.is_consuming(&handlers).then_some(group);
-        let problems = self.check(&handlers, group, tables).await?;
+        let mut problems = self.check(&handlers, group, tables).await?;
+        if problems.is_empty() {
+            problems = policies.await.map_err(AppError::Database)?;
+        }
         if !problems.is_empty() {
             return Err(AppError::Startup(problems));
         }
-        let checked = release::check(&self.service, Starter::App).await;
+        let has_consumers = group.is_some();
+        let checked = release::check(&self.service, Starter::App { has_consumers }).await;
         checked.map_err(AppError::of_registration)?;
         let pair = BrokerPair::new(self.publisher.as_deref(), self.subscriber.as_deref());
         if pair.publishes_to_database && self.debezium_slot.is_none() {

@@ -65,7 +65,7 @@ pub(in crate::app) async fn check_aggregate_tables<DB: Backend>(
         .inner
         .tenants
         .and_then(|tenants| match &tenants.isolation {
-            Some(Isolation::Schemas { sample, .. }) => tenants.setting_for(Some(sample)),
+            Some(Isolation::Schemas { sample, .. }) => tenants.settings(Some(sample)),
             _ => None,
         });
     let mut problems = Vec::new();
@@ -76,9 +76,9 @@ pub(in crate::app) async fn check_aggregate_tables<DB: Backend>(
                 pooled = outbox.pool().acquire().await.map_err(failed)?;
                 &mut *pooled
             }
-            Some((name, schema)) => {
+            Some(settings) => {
                 transaction = outbox.pool().begin().await.map_err(failed)?;
-                DB::set_local(&mut transaction, name, schema.as_deref())
+                DB::set_tenant(&mut transaction, settings)
                     .await
                     .map_err(failed)?;
                 &mut *transaction

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tracing::warn;
 
-use crate::domain::{Isolation, KeyedEvent, Tenants};
+use crate::domain::{KeyedEvent, Tenants};
 use crate::error::problem::Problem;
 use crate::handler::HandlerRegistration;
 use crate::inbox::Handlers;
@@ -13,7 +13,7 @@ use crate::service::Service;
 use crate::store::{Error, HeaderRows, SAGA_PLACE};
 
 const CHECKING: &str = "checking the tenants of stored rows";
-const SHARED: &str = "so one tenant's value is taken for another's; call `Tenants::separate_keys`, or add \
+const SHARED: &str = "so one tenant's value is taken for another's; separate the keys of the tenants, or add \
                       `unique_across_tenants` if no two tenants have the same value";
 
 const WITHOUT_TENANT: &str = "because its messages can lack it; if they belong to tenants, put the tenant into the template, \
@@ -64,11 +64,11 @@ pub(in crate::app) async fn check_stored_rows(
         let (has, remedy) = match is_scoped {
             Some(true) => (
                 "with",
-                "keep `separate_keys` for this tenant, without `unique_across_tenants`",
+                "keep the keys of this tenant separate, without `unique_across_tenants`",
             ),
             _ => (
                 "without",
-                "list the tenant in `Tenants::separate_keys_except`",
+                "call `Tenants::keep_shared_keys`, or list the tenant in `separate_keys_except`",
             ),
         };
         let text = format!(
@@ -124,7 +124,7 @@ fn has_other_key(row: &HeaderRows, tenants: &Tenants, tenant: Option<&str>) -> b
         .is_some_and(|(own, stored)| own != stored)
 }
 
-/// Warns about keys that tenants share, and about tables whose policies don't apply.
+/// Warns about keys that tenants share.
 ///
 /// # Errors
 /// If the database can't be read.
@@ -142,20 +142,6 @@ pub(in crate::app) async fn warn_about_tenants(
     {
         check_inbox_keys(service, &handlers).await?;
     }
-    if let Some(Isolation::Setting(_)) = tenants.isolation {
-        let tables = service
-            .store
-            .bypassed_policies(&mut *service.acquire().await?)
-            .await;
-        let tables = tables.map_err(Error::database(CHECKING))?.join(", ");
-        if !tables.is_empty() {
-            warn!(
-                tables,
-                "row-level security does not apply to this role, so each tenant sees all rows; use a role without \
-                 SUPERUSER and BYPASSRLS that does not own the tables, or force row-level security on them"
-            );
-        }
-    }
     Ok(())
 }
 
@@ -168,7 +154,7 @@ fn warn_about_shared_keys(handlers: &[&HandlerRegistration], shares_all: bool) {
         let what = match handler.template {
             _ if handler.event_type == TIMEOUT_EVENT => "the id of the saga",
             Some(_) => "the key of the handler",
-            None if handler.has_stream() => "the stream of the handler",
+            None if handler.stream_text().is_some() => "the stream of the handler",
             None => continue,
         };
         let reason = match handler.needs_tenant {

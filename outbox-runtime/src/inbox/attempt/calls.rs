@@ -114,7 +114,7 @@ fn belong_together(one: &Item<'_>, other: &Item<'_>) -> bool {
     let handler = one.handler;
     let has_setting = handler
         .tenants
-        .is_some_and(|tenants| tenants.setting_for(None).is_some());
+        .is_some_and(|tenants| tenants.isolation.is_some());
     ptr::eq(handler.registration, other.handler.registration)
         && (!(handler.takes_slices || has_setting)
             || handler.tenant(one.message) == handler.tenant(other.message))

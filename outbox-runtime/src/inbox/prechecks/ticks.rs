@@ -33,7 +33,6 @@ impl KeyedMessage<'_> {
                 }
             }
         }
-        self.report_default_tenant(context, schedule);
         if tick.headers.contains_key(SCHEDULE_HEADER) {
             return Ok(Verdict::Run(None));
         }
@@ -67,18 +66,5 @@ impl KeyedMessage<'_> {
             tick.event_type
         );
         self.warn(context, "foreign ticks", text);
-    }
-
-    /// The check at startup misses a job whose schedule another program declares.
-    fn report_default_tenant(self, context: &Context, schedule: &str) {
-        let is_declared = !schedule.contains('/');
-        if let Some(tenant) = self.handler.tenant(self.message).filter(|_| is_declared) {
-            let text = format!(
-                "the job of consumer `{}` runs only for the default tenant {tenant:?}; add `without_tenant` to its handler, \
-                 and call `raise_for_tenant` for each tenant",
-                self.handler.name
-            );
-            self.warn(context, "jobs of tenants", text);
-        }
     }
 }

@@ -183,7 +183,7 @@ fn obstacle(
         _ if handler.combines_statements() => "`grouped` and slices have batches instead",
         #[cfg(feature = "sequences")]
         _ if registration.check().is_some() => "`sequence` and `expires_after` need a transaction",
-        _ if tenants.is_some_and(|all| all.setting_for(None).is_some()) => {
+        _ if tenants.is_some_and(|all| all.isolation.is_some()) => {
             "each transaction needs the database setting of its tenant"
         }
         _ => return obstacle_in_options(context, slots),

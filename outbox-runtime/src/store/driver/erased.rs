@@ -234,7 +234,6 @@ macro_rules! steps {
 steps! { |connection, store|
     fn ping() -> SqlResult<()> = DB::ping_cancel_safely(connection);
     fn server_state() -> SqlResult<ServerState> = DB::server_state(connection);
-    fn bypassed_policies() -> SqlResult<Vec<String>> = DB::bypassed_policies(connection);
     fn commit_and_begin(checked: bool) -> SqlResult<bool> = DB::commit_and_begin(connection, checked);
     fn notify(signals: &'a str) -> SqlResult<()> = DB::notify(connection, &store.names, signals);
     fn renew_lease(

@@ -54,7 +54,7 @@ statements! {
     event_ids event_index event_rows flow_branch flow_calls flow_correlated flow_events flow_lanes flow_parked flow_range
     flow_receipts flow_subscriptions other_outboxes parked_cause_ids parked_headers payload_page recurring_headers recurring_payloads
     recurring_samples republish_copy republish_find republish_range server_info service_name status_instances
-    status_rates status_shards tenancy_read tenancy_store tenant_plain_keys tenant_rows tenant_schedules
+    status_rates status_shards tenancy_read tenancy_store tenant_has_keys tenant_plain_keys tenant_recent tenant_rows tenant_schedules
     service_used status_job_queue status_job_time waiting_samples
     // log/sql/
     backlog event_last_id inbox_missing inbox_times incident_close incident_open incident_read incident_see

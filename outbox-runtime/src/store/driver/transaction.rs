@@ -5,6 +5,7 @@ use futures_util::future::BoxFuture;
 use sqlx::pool::PoolConnection;
 use sqlx::{Database, Pool};
 
+use crate::domain::Settings;
 use crate::store::{Names, PooledSession};
 
 /// The kinds of transactions that [`TransactionStore`] can begin.
@@ -27,6 +28,18 @@ pub struct ServerState {
     pub started_at: String,
     /// Whether it is a standby, or the connection's transactions are read-only.
     pub is_read_only: bool,
+}
+
+/// What a transaction had before [`TransactionStore::set_tenant`].
+#[derive(Debug, Default)]
+pub struct EarlierSettings {
+    pub(crate) value: Option<String>,
+    pub(crate) row_security: bool,
+    /// The first existing schema of its `search_path`.
+    pub(crate) schema: Option<String>,
+    pub(crate) role: String,
+    /// A table that the role can use without its policies, if the settings need them.
+    pub(crate) unprotected_table: Option<String>,
 }
 
 /// Transactions of a unit of work and of handlers.
@@ -82,19 +95,19 @@ pub trait TransactionStore: Database {
         ))))
     }
 
-    /// The names of some tables whose row-level security does not apply to the connection's role.
-    fn bypassed_policies(
+    /// Changes the settings of a tenant until the end of the transaction. Only a database with `has_settings` has any.
+    fn set_tenant(
         _connection: &mut Self::Connection,
-    ) -> impl Future<Output = Result<Vec<String>, sqlx::Error>> + Send {
-        async { Ok(Vec::new()) }
+        _settings: &Settings,
+    ) -> impl Future<Output = Result<EarlierSettings, sqlx::Error>> + Send {
+        async { Ok(EarlierSettings::default()) }
     }
 
-    /// The names of some tables that the transaction has used without `setting`, and that show it no row of a tenant.
-    fn hidden_tables(
+    /// Returns a role to which policies apply, if the connection is that of a superuser. It creates the role if necessary.
+    fn test_role(
         _connection: &mut Self::Connection,
-        _setting: &str,
-    ) -> impl Future<Output = Result<Vec<String>, sqlx::Error>> + Send {
-        async { Ok(Vec::new()) }
+    ) -> impl Future<Output = Result<Option<&'static str>, sqlx::Error>> + Send {
+        async { Ok(None) }
     }
 
     /// Fails if the transaction has ended, or if an earlier statement aborted it. Later writes would not be part of it,

@@ -28,6 +28,10 @@ pub(super) fn describe_operation(operation: &str, source: &sqlx::Error) -> Strin
             "the outbox tables are missing or outdated (found while {operation}); run `Outbox::migrate` or `outbox \
              migrate`, or check the schema and the prefix"
         ),
+        None if classify(source).cause == Cause::HiddenRows => format!(
+            "work without a tenant has used a table with row-level security while {operation}; call `raise_for_tenant` for \
+             each tenant, or `allow_hidden_rows` if it needs only shared rows"
+        ),
         None => format!("the database failed while {operation}"),
     }
 }

@@ -41,6 +41,8 @@ pub(crate) enum Cause {
     ConnectionLimit,
     /// The role lacks a privilege.
     NoPrivilege,
+    /// Row-level security would hide rows from a transaction that has turned it off.
+    HiddenRows,
     /// A statement names a table or a column that does not exist.
     MissingTable,
     Other,

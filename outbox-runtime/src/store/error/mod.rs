@@ -2,6 +2,7 @@ mod causes;
 mod codes;
 mod conflict;
 mod http;
+mod isolation;
 mod once;
 mod text;
 mod usage;

@@ -344,6 +344,13 @@ pub enum Error {
         /// The problem and its remedy.
         reason: String,
     },
+    /// The database would not keep the rows of [tenants](crate::Tenants) apart.
+    #[error("{reason}")]
+    #[non_exhaustive]
+    Isolation {
+        /// The problem and its remedy.
+        reason: String,
+    },
     /// The outbox tables are missing or outdated.
     #[error(
         "the outbox tables are at migration {found}, but this program needs {needed}; \

@@ -1,11 +1,14 @@
-//! The tenants of stored rows, for operators. Other writers can store invalid headers, so SQL does not parse them.
+//! The tenants of stored rows. Other writers can store invalid headers, so SQL does not parse them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::domain::{SCHEDULE_TYPE, Tenants};
 use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::log::stored_message::read_headers;
 use crate::store::{Session, SqlResult, Store, unless_denied};
+
+/// Maximum number of events whose tenants a start reads.
+const MAX_RECENT: i64 = 10_000;
 
 /// A row of `parked_headers.sql`.
 struct ParkedHeaders {
@@ -36,6 +39,31 @@ impl Store {
     ) -> SqlResult<()> {
         let query = self.sql.tenancy_store.bind(&tenants.header);
         query.bind(&tenants.default).run(connection).await
+    }
+
+    /// Whether a row can have a key that depends on the declaration of tenants.
+    pub(crate) async fn has_keys(&self, connection: &mut dyn Session) -> SqlResult<bool> {
+        self.sql.tenant_has_keys.query().one(connection).await
+    }
+
+    /// The tenants of the newest events.
+    pub(crate) async fn recent_tenants(
+        &self,
+        connection: &mut dyn Session,
+        tenants: &Tenants,
+    ) -> SqlResult<BTreeSet<String>> {
+        let query = self.sql.tenant_recent.bind(MAX_RECENT);
+        let rows: Vec<Option<String>> = query.all(connection).await?;
+        let tenant = |json: Option<String>| {
+            let headers = json.and_then(|json| read_headers(&json).ok());
+            Some(
+                tenants
+                    .resolve(&headers.unwrap_or_default(), true)
+                    .ok()??
+                    .to_owned(),
+            )
+        };
+        Ok(rows.into_iter().filter_map(tenant).collect())
     }
 
     /// The tenants of those parked messages that have one.

@@ -100,6 +100,7 @@ impl<DB: Backend, A: Persist<DB>> AnyAggregate<DB> for A {
 pub struct AggregateKind<DB: Backend> {
     pub(crate) name: &'static str,
     pub(crate) requires_event: bool,
+    pub(crate) is_without_tenant: bool,
     table: fn() -> Option<&'static TableMapping>,
     pub(super) read: fn(&AggregateRows<'_, DB>) -> SqlResult<BoxedAggregate<DB>>,
     /// Returns the id in the first columns of a row as a text.
@@ -115,6 +116,7 @@ impl<DB: Backend> AggregateKind<DB> {
         Self {
             name: A::TYPE,
             requires_event: A::__REQUIRES_EVENT,
+            is_without_tenant: A::__IS_WITHOUT_TENANT,
             table: A::table,
             read: |rows| match A::read(rows) {
                 Ok(aggregate) => Ok(Box::new(aggregate)),

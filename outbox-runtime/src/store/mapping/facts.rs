@@ -16,7 +16,7 @@ use super::snapshot::Rows;
 use super::{Origin, TableMapping};
 use crate::lock::lock;
 use crate::store::upkeep::admin::has_word;
-use crate::store::{Backend, SqlResult, StoredIndex, StoredTable, Values};
+use crate::store::{Backend, Error, SqlResult, StoredIndex, StoredTable, Values};
 
 /// After this time, the catalog is read again, because a migration may have changed it.
 const MAX_AGE: Duration = Duration::from_secs(300);
@@ -39,7 +39,7 @@ pub(crate) struct Facts {
     /// Whether a save may start a trigger that reads or changes other rows.
     pub(crate) has_side_effects: bool,
     read_at: Instant,
-    /// Set if a save has refused a value, because a migration may have widened its column.
+    /// Set if it has caused a refusal, because a migration may have widened a column or added a policy.
     pub(super) is_doubtful: AtomicBool,
 }
 
@@ -307,6 +307,17 @@ impl Facts {
         let can_fail = !facts.stored.is_updatable
             || facts.has_unique_positions && facts.stored.checks.iter().any(is_limit);
         facts.replaces_rows = can_fail && !child.has_ids() && facts.unmapped_data.is_none();
+    }
+
+    /// Fails if row-level security does not protect each of its tables that exists.
+    pub(crate) fn require_policies(&self, aggregate_type: &str) -> Result<(), Error> {
+        let is_open = |stored: &StoredTable| !stored.has_policy && !stored.columns.is_empty();
+        let mut tables = self.mapping.tables().zip(&self.parts);
+        let Some((table, _)) = tables.find(|(_, part)| is_open(&part.stored)) else {
+            return Ok(());
+        };
+        self.is_doubtful.store(true, Ordering::Relaxed);
+        Err(Error::missing_policy(aggregate_type, table))
     }
 
     /// Whether the insert of a child reads a new row of this part, which it can't see in the same statement.

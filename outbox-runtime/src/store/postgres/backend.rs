@@ -19,10 +19,12 @@ use sqlx::{
 };
 
 use super::conversion::{Converted, without_nanoseconds};
+use crate::domain::Settings;
 use crate::store::driver::backend::split_query;
 use crate::store::mapping::conversion::Conversion;
 use crate::store::{
-    Backend, ColumnType, Names, PooledSession, ServerState, SqlResult, TransactionStore, Values,
+    Backend, ColumnType, EarlierSettings, Names, PooledSession, ServerState, SqlResult,
+    TransactionStore, Values,
 };
 
 /// PostgreSQL infers the type of such an argument.
@@ -83,13 +85,30 @@ impl TransactionStore for Postgres {
         query.bind(table).execute(connection).await.map(drop)
     }
 
-    async fn bypassed_policies(connection: &mut PgConnection) -> SqlResult<Vec<String>> {
-        let query = sqlx::query_scalar(include_str!("sql/bypassed_policies.sql"));
-        query.fetch_all(connection).await
+    async fn set_tenant(
+        connection: &mut PgConnection,
+        settings: &Settings,
+    ) -> SqlResult<EarlierSettings> {
+        let query = sqlx::query_as(include_str!("sql/set_tenant.sql"))
+            .bind(settings.name)
+            .bind(&settings.value)
+            .bind(settings.row_security)
+            .bind(settings.needs_policies);
+        let (value, row_security, schema, role, unprotected_table) =
+            query.fetch_one(connection).await?;
+        Ok(EarlierSettings {
+            value,
+            row_security,
+            schema,
+            role,
+            unprotected_table,
+        })
     }
 
-    async fn hidden_tables(connection: &mut PgConnection, setting: &str) -> SqlResult<Vec<String>> {
-        super::policies::hidden_tables(connection, setting).await
+    async fn test_role(connection: &mut PgConnection) -> SqlResult<Option<&'static str>> {
+        let row = connection.fetch_one(include_str!("sql/test_role.sql"));
+        let is_superuser: bool = row.await?.try_get(0)?;
+        Ok(is_superuser.then_some("outbox_test_tenant"))
     }
 
     async fn server_state(connection: &mut PgConnection) -> SqlResult<ServerState> {

@@ -104,7 +104,8 @@ impl Dialect for Postgres {
     }
 
     fn classify_error(error: &(dyn DatabaseError + 'static)) -> Option<ErrorClass> {
-        let code = error.try_downcast_ref::<PgDatabaseError>()?.code();
+        let error = error.try_downcast_ref::<PgDatabaseError>()?;
+        let code = error.code();
         // The class of the code decides whether it is transient.
         let class = of_sqlstate(code);
         let cause = match code {
@@ -113,6 +114,7 @@ impl Dialect for Postgres {
             "55P03" => Cause::LockTimeout,
             // A table, a column, the row type of a table, or a function.
             "42P01" | "42703" | "42704" | "42883" => Cause::MissingTable,
+            "42501" if error.routine() == Some("check_enable_rls") => Cause::HiddenRows,
             "42501" => Cause::NoPrivilege,
             "53100" => Cause::DiskFull,
             "53300" => Cause::ConnectionLimit,

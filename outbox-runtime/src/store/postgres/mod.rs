@@ -13,7 +13,6 @@ mod lease;
 mod listener;
 mod migrations;
 mod parking;
-mod policies;
 mod relay;
 mod restore;
 mod retention;

@@ -28,6 +28,8 @@ pub struct StoredTable {
     pub(crate) has_row_id: bool,
     pub(crate) is_partitioned: bool,
     pub(crate) has_row_security: bool,
+    /// Whether a policy protects its rows. For a view, that of a table behind it counts.
+    pub(crate) has_policy: bool,
     /// The tables whose foreign key deletes or changes rows if a row here is deleted.
     pub(crate) dependants: Vec<String>,
     /// The source code of each trigger.
@@ -60,6 +62,7 @@ impl FromRow for StoredTable {
             is_updatable: row.read()?,
             checks: read_list(row)?,
             refuses_add: row.read()?,
+            has_policy: row.read()?,
             ..Self::default()
         })
     }

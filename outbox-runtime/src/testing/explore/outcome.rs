@@ -37,10 +37,8 @@ impl Outcome {
         let mappings = Vec::from_iter(AggregateRegistration::all().map(|one| (one.table)()));
         for tenant in tenants_of(run, isolated) {
             let mut open = outbox.pool().begin().await?;
-            if let Some((name, Some(value))) =
-                isolated.and_then(|all| all.setting_for(tenant.as_deref()))
-            {
-                DB::set_local(&mut open, name, Some(&value)).await?;
+            if let Some(settings) = isolated.and_then(|all| all.settings(Some(tenant.as_ref()?))) {
+                DB::set_local(&mut open, settings.name, settings.value.as_deref()).await?;
             }
             let (store, lacks_tenant) =
                 (&outbox.inner.store, isolated.is_some() && tenant.is_none());

@@ -10,6 +10,8 @@ use super::report::{AggregateReport, Section};
 use crate::domain::{Aggregate, Isolation, MessageContext};
 use crate::store::{AggregateKind, Backend, Cause, Error, KeyComparisons, Scan, Stores, classify};
 use crate::unit_of_work::outbox::Outbox;
+use crate::unit_of_work::transaction::access::Link;
+use crate::unit_of_work::work::UnitOfWork;
 
 const CHECKING: &str = "checking stored aggregates";
 const UNMIGRATED: &str = "checking stored aggregates, which needs the migrations of their tables";
@@ -76,7 +78,7 @@ impl<DB: Backend> Outbox<DB> {
         let (columns, mut earlier) = (self.inner.store.named_columns(), None);
         let mut next_log = Instant::now();
         while scan.size > 0 {
-            let mut uow = self.begin(context.clone()).await?;
+            let mut uow = UnitOfWork::new(self.clone(), Link::Idle, context.clone());
             let tenant = isolation.and(uow.tenant());
             let needs_all =
                 DB::CAPABILITIES.has_settings && tenant.is_none() && report.checked == 0;
@@ -91,7 +93,8 @@ impl<DB: Backend> Outbox<DB> {
                 }
                 scan.next(connection).await
             };
-            let explain = |error| match needs_all && classify(&error).cause == Cause::NoPrivilege {
+            let is_refused = |cause| matches!(cause, Cause::NoPrivilege | Cause::HiddenRows);
+            let explain = |error| match needs_all && is_refused(classify(&error).cause) {
                 true => Error::InvalidArgument(format!(
                     "can't check each {name}: {}; use a role that can read all rows, or check each tenant",
                     error.as_database_error().map_or("", |it| it.message())
@@ -166,7 +169,7 @@ impl<DB: Backend> Outbox<DB> {
         if keys.is_empty() {
             return Ok(Vec::new());
         }
-        let mut uow = self.begin(context.clone()).await?;
+        let mut uow = UnitOfWork::new(self.clone(), Link::Idle, context.clone());
         let connection = uow.access.reader(self).await?;
         let compare = async {
             keys.run(connection)

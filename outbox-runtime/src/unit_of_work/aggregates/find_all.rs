@@ -96,7 +96,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         };
         for _ in 0..MAX_ATTEMPTS {
             self.step.begin()?;
-            let rows = self.select_ids(&mut statement).await?;
+            let rows = self.select_ids(&mut statement).await;
+            let rows = self.access.restore(&self.outbox, rows).await?;
             let read = rows
                 .read::<A>(read_id)
                 .map_err(Error::database(SELECTING))?;
@@ -186,7 +187,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             false => self.access.reader(&self.outbox).await?,
         };
         let select = with_context(statement.run_again(connection, earlier));
-        let rows = self.outbox.inner.unless_lost(SELECTING, select).await?;
+        let rows = self.outbox.inner.unless_lost(SELECTING, select).await;
+        let rows = self.access.restore(&self.outbox, rows).await?;
         let read = rows.map(|rows| rows.read::<A>(read_id)).transpose();
         let read = read.map_err(Error::database(SELECTING))?;
         self.step.finish();

@@ -2,7 +2,6 @@
 
 mod check;
 mod find_all;
-mod hidden_rows;
 pub(super) mod if_match;
 pub(super) mod load;
 mod next_id;

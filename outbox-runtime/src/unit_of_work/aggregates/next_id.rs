@@ -83,7 +83,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         }
         self.step.begin()?;
         let was_exclusive = self.access.exclusive;
-        let rows = self.query_ids(table, DB::id_type(), count).await?;
+        let rows = self.query_ids(table, DB::id_type(), count).await;
+        let rows = self.access.restore(&self.outbox, rows).await?;
         self.access.could_share(was_exclusive);
         self.access.is_used = true;
         if !self.generated.iter().any(|own| std::ptr::eq(*own, table)) {

@@ -94,6 +94,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         wanted: Wanted<'_>,
         lock: RowLock,
     ) -> Result<Vec<BoxedAggregate<DB>>, Error> {
+        self.require_policies(kind).await?;
         self.step.begin()?;
         let (table, was_exclusive) = (kind.table(), self.access.exclusive);
         self.access.exclusive = was_exclusive.or((lock == RowLock::ForUpdate).then_some(LOCKS));
@@ -120,7 +121,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                 }
                 found
             }
-            None => self.query(kind, wanted, lock).await?,
+            None => {
+                let found = self.query(kind, wanted, lock).await;
+                self.access.restore(&self.outbox, found).await?
+            }
         };
         if lock == RowLock::None && found.iter().any(|one| self.retry_lock.wants(one)) {
             Box::pin(self.lock_for_retry()).await?;

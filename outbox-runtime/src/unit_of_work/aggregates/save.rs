@@ -101,9 +101,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             // A statement can write each row only once, and `CustomPersistence` must see earlier changes.
             self.flush().await?;
         }
-        let facts = match table.map(|table| self.outbox.inner.store.facts.get(table).ok_or(table)) {
-            Some(Err(table)) => Some(Box::pin(self.read_facts(table)).await?),
-            known => known.and_then(Result::ok),
+        self.require_policies(kind).await?;
+        let facts = match table {
+            Some(table) => Some(self.facts(table).await?),
+            None => None,
         };
         if let Some(facts) = facts
             .as_ref()
@@ -150,6 +151,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             )?,
             None => {
                 let written = Box::pin(self.write_now(aggregate, change, expected_version)).await;
+                let written = self.access.restore(&self.outbox, written).await;
                 written.inspect_err(crate::unit_of_work::forgotten::note_error)?;
             }
         }

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use futures_util::TryFutureExt;
+
 use crate::domain::Aggregate;
 use crate::store::{Backend, ColumnTypes, Error, Facts, Stores, TableMapping, create_statements};
 use crate::unit_of_work::outbox::Outbox;
@@ -37,11 +39,19 @@ impl<DB: Backend> Outbox<DB> {
 }
 
 impl<DB: Backend> UnitOfWork<'_, DB> {
-    /// Reads the catalog. It keeps no connection that the unit of work did not have.
-    pub(super) async fn read_facts(
+    /// The facts of an aggregate's tables, from the cache if it has them.
+    pub(in crate::unit_of_work) async fn facts(
         &mut self,
         table: &'static TableMapping,
     ) -> Result<Arc<Facts>, Error> {
+        match self.outbox.inner.store.facts.get(table) {
+            Some(facts) => Ok(facts),
+            None => Box::pin(self.read_facts(table)).await,
+        }
+    }
+
+    /// Reads the catalog. It keeps no connection that the unit of work did not have.
+    async fn read_facts(&mut self, table: &'static TableMapping) -> Result<Arc<Facts>, Error> {
         self.step.begin()?;
         if let Some(member) = self.access.member()
             && let Some(facts) = member.facts(table).await
@@ -56,19 +66,19 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             Link::Idle if !self.access.in_transaction() => &mut temporary,
             _ => &mut self.access,
         };
-        let connection = access.reader(outbox).await?;
         let read = async {
-            if is_joined {
-                DB::take_write_lock(connection, outbox.names()).await?;
-            }
-            outbox.inner.store.facts.read::<DB>(connection, table).await
+            let connection = access.reader(outbox).await?;
+            let read = async {
+                if is_joined {
+                    DB::take_write_lock(connection, outbox.names()).await?;
+                }
+                outbox.inner.store.facts.read::<DB>(connection, table).await
+            };
+            let read = read.map_err(Error::database(READING));
+            outbox.inner.unless_lost(READING, read).await
         };
-        let facts = outbox
-            .inner
-            .unless_lost(READING, async {
-                read.await.map_err(Error::database(READING))
-            })
-            .await;
+        let facts = read.await;
+        let facts = self.access.restore(&self.outbox, facts).await;
         let facts = facts.map_err(|error| self.explain(error))?;
         self.access.could_share(was_exclusive);
         self.step.finish();

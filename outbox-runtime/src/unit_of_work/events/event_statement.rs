@@ -11,6 +11,9 @@ use crate::telemetry::trace_context;
 use crate::unit_of_work::outbox::Outbox;
 use crate::unit_of_work::stage::Stage;
 
+const UNCHECKED_KEYS: &str = "`statement` can't read whether the stored keys contain the tenant; call `Outbox::migrate` or \
+                              `Outbox::check_migrations` when the process starts";
+
 /// An SQL statement that inserts events into the outbox. It has one parameter, which is text.
 ///
 /// Run it with any database library, in the transaction that changes the aggregates, after these changes. If it fails,
@@ -125,7 +128,8 @@ impl<DB: Backend> EventStatementBuilder<'_, DB> {
     /// [`Error::Context`] if the context is invalid, [`Error::InvalidSequence`] if the sequences of an aggregate do not
     /// increase, [`Error::Encode`] or [`Error::Key`] if an event can't be serialized, [`Error::Unstorable`] if it could
     /// not be read back, [`Error::EventTooLarge`], [`Error::TooFarAhead`]. On SQLite and MySQL, [`Error::InvalidArgument`]
-    /// if only some of the events are scheduled.
+    /// if only some of the events are scheduled. With tenants, [`Error::InvalidTenants`] unless this process has called
+    /// `migrate` or `check_migrations`, or has started an app.
     pub fn build(self) -> Result<EventStatement, Error> {
         let mut stage = self.stage?;
         if let Some(trace) = trace_context::current_for(&self.context) {
@@ -133,6 +137,16 @@ impl<DB: Backend> EventStatementBuilder<'_, DB> {
         }
         let batch = stage.take();
         self.outbox.inner.limits.check(&batch)?;
+        let is_default = self
+            .outbox
+            .inner
+            .tenants
+            .is_some_and(|tenants| !tenants.has_named_keys);
+        if is_default && self.outbox.inner.has_unchecked_keys() {
+            return Err(Error::InvalidTenants {
+                reason: UNCHECKED_KEYS.to_owned(),
+            });
+        }
         if !batch.events.is_empty() {
             self.outbox.inner.signal_before_commit();
         }

@@ -23,7 +23,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///
     /// # Errors
     /// [`Error::Context`] if the name or the value is invalid, or if the header would change after an event or within a
-    /// savepoint, or that of the [tenant](crate::Tenants) after a load or a save. [`Error::MustRollBack`] after an earlier failure.
+    /// savepoint, or if it would replace the [tenant](crate::Tenants) after a load, or set one after a save.
+    /// [`Error::MustRollBack`] after an earlier failure.
     pub fn set_header(
         &mut self,
         name: impl Into<String>,

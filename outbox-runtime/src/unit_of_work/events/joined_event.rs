@@ -1,13 +1,11 @@
 //! One event in the user's transaction, with one call.
 
 use std::fmt::Display;
-use std::mem;
 use std::time::{Duration, SystemTime};
 
 use crate::domain::{EventSet, MessageContext};
 use crate::store::{Backend, Error};
 use crate::unit_of_work::outbox::Outbox;
-use crate::unit_of_work::transaction::access::{Access, Link};
 use crate::unit_of_work::work::UnitOfWork;
 
 /// Events in your own transaction.
@@ -107,9 +105,7 @@ impl<DB: Backend> Outbox<DB> {
         context: MessageContext,
         raise: impl FnOnce(&mut UnitOfWork<'_, DB>) -> Result<(), Error>,
     ) -> Result<(), Error> {
-        let mut unit = self.join_unmarked(transaction, context)?;
-        // An event needs no setting, and the user's later statements must keep their own tenant.
-        unit.access = Access::new(mem::replace(&mut unit.access.link, Link::Idle));
+        let mut unit = self.join_unmarked(transaction, context).await?;
         raise(&mut unit)?;
         unit.commit().await
     }

@@ -44,7 +44,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         self.step.tracker.changed(E::NAME);
         self.step.finish();
         self.begin_schedule_change().await?;
-        let (connection, service) = (self.access.writer(&self.outbox).await?, &self.outbox.inner);
+        let (connection, service) = (
+            self.access.outbox_writer(&self.outbox).await?,
+            &self.outbox.inner,
+        );
         let now = service.store.current_time(connection).await;
         let now = now
             .map_err(Error::database(CHANGING))?
@@ -74,7 +77,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         let name = self.schedule_name(event)?;
         self.step.finish();
         self.begin_schedule_change().await?;
-        let connection = self.access.writer(&self.outbox).await?;
+        let connection = self.access.outbox_writer(&self.outbox).await?;
         let existed = self
             .outbox
             .inner

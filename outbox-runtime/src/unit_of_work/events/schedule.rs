@@ -170,7 +170,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         const CANCELLING: &str = "cancelling a scheduled event";
         self.flush().await?;
         self.step.begin()?;
-        let connection = self.access.writer(&self.outbox).await?;
+        let connection = self.access.outbox_writer(&self.outbox).await?;
         let store = &self.outbox.inner.store;
         let scoped = |key| self.stage.scope.apply_to_event(event_type, key);
         let [mut keys, ambiguous] = [lookup.certain, lookup.ambiguous]

@@ -1,6 +1,4 @@
-use std::collections::BTreeSet;
 use std::fmt;
-use std::sync::Mutex;
 use std::time::Duration;
 
 use serde::Serialize;
@@ -8,7 +6,6 @@ use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
 use crate::domain::{MessageContext, Tenants};
-use crate::lock::lock;
 use crate::store::{Error, OnceError, RequestRow};
 
 const MAX_OPERATION_BYTES: usize = 255;
@@ -120,25 +117,17 @@ impl OnceRequest {
         self
     }
 
-    /// The row for the tenant of a context. Requests are not registered, so the first one of an operation has the warning
-    /// that other keys get at startup.
+    /// The row for the tenant of a context.
     pub(super) fn row_for(
         &self,
         tenants: Option<&Tenants>,
         context: &MessageContext,
     ) -> Option<RequestRow> {
-        static WARNED: Mutex<BTreeSet<&str>> = Mutex::new(BTreeSet::new());
         let mut row = self.row?;
         if let Some(tenants) = tenants.filter(|_| !self.is_unique_across_tenants) {
             let scope = tenants.scope(tenants.named_in(&context.headers));
             if !scope.is_empty() {
                 row.id = hash(&[scope.as_str(), &row.id.to_string()]);
-            } else if tenants.shares_keys() && lock(&WARNED).insert(row.operation) {
-                tracing::warn!(
-                    operation = row.operation,
-                    "the key of a request lacks the tenant, so one tenant can get another's answer; call \
-                     `Tenants::separate_keys`, or `OnceRequest::unique_across_tenants` if no two tenants have the same caller"
-                );
             }
         }
         Some(row)

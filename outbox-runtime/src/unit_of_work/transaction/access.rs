@@ -1,3 +1,4 @@
+use super::tenant_setting::TenantSetting;
 use crate::domain::Tenants;
 use crate::service::{Connection, WriteTransaction};
 use crate::store::{Backend, Begin, Error};
@@ -8,8 +9,8 @@ use crate::unit_of_work::outbox::Outbox;
 /// The access of a unit of work to the database.
 pub(crate) struct Access<'a, DB: Backend> {
     pub(in crate::unit_of_work) link: Link<'a, DB>,
-    /// The name and the value of the tenant's setting, until the transaction has it.
-    setting: Option<(&'static str, Option<String>)>,
+    /// `None` if the database does not separate tenants, or if the host of its group has set the tenant.
+    pub(in crate::unit_of_work) setting: Option<TenantSetting>,
     /// Whether the unit of work has asked for the connection.
     pub(in crate::unit_of_work) is_used: bool,
     /// The first thing that it has needed, and that a group can't do for its members.
@@ -45,24 +46,19 @@ impl<'a, DB: Backend> Access<'a, DB> {
         }
     }
 
-    /// Sets the tenant before the first statement. Without one, it removes that of an earlier unit of work in the
-    /// transaction.
+    /// Sets the tenant before the next statement. Without one, it removes that of the connection or of an earlier unit of work.
     pub(in crate::unit_of_work) fn use_tenant(
         &mut self,
         tenants: &'static Tenants,
         tenant: Option<&str>,
     ) {
-        let has_other = match &self.link {
-            Link::Transaction(transaction) => transaction.has_setting,
-            Link::Joined(_) | Link::Group(_) => true,
-            Link::Idle | Link::Reading(_) => false,
-        };
-        self.setting = tenants
-            .setting_for(tenant)
-            .filter(|_| tenant.is_some() || has_other);
+        match (&mut self.setting, TenantSetting::new(tenants, tenant)) {
+            (Some(setting), Some(new)) => setting.change_to(new),
+            (setting, new) => *setting = new,
+        }
     }
 
-    /// Its group, unless it needs the setting of another tenant.
+    /// Its group, unless it needs other settings than the host.
     pub(in crate::unit_of_work) const fn member(&self) -> Option<&Member<DB>> {
         match (&self.link, &self.setting) {
             (Link::Group(member), None) => Some(member),
@@ -111,17 +107,43 @@ impl<'a, DB: Backend> Access<'a, DB> {
             self.link = Link::Idle;
             self.link = Link::Transaction(outbox.inner.begin_with(self.begin).await?);
         }
-        if let Some((name, value)) = self.setting.clone() {
-            if let Link::Transaction(transaction) = &mut self.link {
-                transaction.has_setting = true;
-            }
-            let set = DB::set_local(self.connection()?, name, value.as_deref());
-            Box::pin(set)
-                .await
-                .map_err(Error::database("setting the tenant"))?;
-            self.setting = None;
+        if let Some(setting) = self.setting.as_mut().filter(|setting| !setting.is_set()) {
+            let is_joined = matches!(self.link, Link::Joined(_));
+            let connection = self.link.connection()?;
+            Box::pin(setting.apply::<DB>(&outbox.inner, connection, is_joined)).await?;
         }
         self.connection()
+    }
+
+    /// Like [`writer`](Self::writer), for statements that use no table of the user. A joined transaction keeps its tenant.
+    pub(crate) async fn outbox_writer(
+        &mut self,
+        outbox: &Outbox<DB>,
+    ) -> Result<&mut DB::Connection, Error> {
+        match self.link {
+            Link::Joined(_) => self.connection(),
+            _ => self.writer(outbox).await,
+        }
+    }
+
+    /// Ends an operation that has used `reader` or `writer`: a joined transaction gets its own tenant back.
+    ///
+    /// If the operation has aborted the transaction, the rollback does that.
+    pub(in crate::unit_of_work) async fn restore<T>(
+        &mut self,
+        outbox: &Outbox<DB>,
+        result: Result<T, Error>,
+    ) -> Result<T, Error> {
+        let Some(setting) = self
+            .setting
+            .as_mut()
+            .filter(|setting| setting.needs_restore())
+        else {
+            return result;
+        };
+        let restored =
+            Box::pin(setting.restore::<DB>(&outbox.inner, self.link.connection()?)).await;
+        result.and_then(|value| restored.map(|()| value))
     }
 
     /// Waits until the connection that it has or acquires next is found dead.
@@ -144,11 +166,17 @@ impl<'a, DB: Backend> Access<'a, DB> {
 
     fn connection(&mut self) -> Result<&mut DB::Connection, Error> {
         (self.is_used, self.exclusive) = (true, self.exclusive.or(Some(USES_CONNECTION)));
-        match &mut self.link {
-            Link::Idle | Link::Group(_) => Err(Error::MustRollBack),
-            Link::Reading(connection) => Ok(connection.typed::<DB>()?),
-            Link::Transaction(transaction) => Ok(transaction.connection().typed::<DB>()?),
-            Link::Joined(connection) => Ok(connection),
+        self.link.connection()
+    }
+}
+
+impl<DB: Backend> Link<'_, DB> {
+    fn connection(&mut self) -> Result<&mut DB::Connection, Error> {
+        match self {
+            Self::Idle | Self::Group(_) => Err(Error::MustRollBack),
+            Self::Reading(connection) => Ok(connection.typed::<DB>()?),
+            Self::Transaction(transaction) => Ok(transaction.connection().typed::<DB>()?),
+            Self::Joined(connection) => Ok(connection),
         }
     }
 }

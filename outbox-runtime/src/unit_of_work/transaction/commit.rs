@@ -140,7 +140,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             // Its transaction has the inbox row, so it needs one even without changes.
             Box::pin(self.access.writer(&self.outbox)).await?;
         }
-        let mut written = self.write_staged(self.is_joined).await?;
+        let written = self.write_staged(self.is_joined).await;
+        let mut written = self.access.restore(&self.outbox, written).await?;
         written.add(earlier);
         progress.set_committing();
         if self.is_joined {
@@ -195,9 +196,6 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             } else {
                 self.write_batch(batch).await?;
             }
-        }
-        if let Some(setting) = self.missing_setting() {
-            Box::pin(self.warn_about_hidden_rows(setting)).await?;
         }
         Ok(WrittenChanges {
             events,

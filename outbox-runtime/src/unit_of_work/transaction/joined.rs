@@ -25,6 +25,10 @@ impl<DB: Backend> Outbox<DB> {
     /// returns `Ok` even if an earlier statement has failed and nothing is stored. On SQLite, begin the
     /// transaction with `pool.begin_with("BEGIN IMMEDIATE")`.
     ///
+    /// With [tenants](crate::Tenants), each load and save runs as the tenant of `context`, and then restores that of your
+    /// transaction. [`connection`](UnitOfWork::connection) fails if your transaction has another tenant. If it has none, it
+    /// keeps that of `context` until the unit of work commits or rolls back, so don't drop it.
+    ///
     /// On MySQL, the transaction may read an old snapshot, so these rules apply:
     ///
     /// | step | what it does |
@@ -57,7 +61,7 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// # Errors
     /// [`Error::Context`] if the context is invalid, [`Error::NotInTransaction`] if the connection has no
-    /// open transaction.
+    /// open transaction, [`Error::ReleaseRefused`] as for [`begin`](Self::begin).
     ///
     /// # Cancel safety
     /// Cancelling it has no effect.
@@ -66,7 +70,7 @@ impl<DB: Backend> Outbox<DB> {
         connection: &'a mut DB::Connection,
         context: MessageContext,
     ) -> Result<UnitOfWork<'a, DB>, Error> {
-        let mut unit = self.join_unmarked(connection, context)?;
+        let mut unit = self.join_unmarked(connection, context).await?;
         let number = NEXT.fetch_add(1, Ordering::Relaxed);
         // If the transaction has failed, the next step reports that.
         if let Link::Joined(connection) = &mut unit.access.link
@@ -77,7 +81,7 @@ impl<DB: Backend> Outbox<DB> {
         Ok(unit)
     }
 
-    pub(in crate::unit_of_work) fn join_unmarked<'a>(
+    pub(in crate::unit_of_work) async fn join_unmarked<'a>(
         &self,
         connection: &'a mut DB::Connection,
         context: MessageContext,
@@ -85,6 +89,9 @@ impl<DB: Backend> Outbox<DB> {
         let context = self.complete(context)?;
         if !sqlx::Connection::is_in_transaction(connection) {
             return Err(Error::NotInTransaction);
+        }
+        if self.inner.has_unchecked_keys() {
+            Box::pin(self.inner.check_keys(Some(connection))).await?;
         }
         Ok(UnitOfWork::new(
             self.clone(),
@@ -163,7 +170,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         if self.outbox.inner.joined.is_empty() {
             return Ok(Vec::new());
         }
-        let connection = self.access.writer(&self.outbox).await?;
+        let connection = self.access.outbox_writer(&self.outbox).await?;
         let numbers = DB::joined(connection).await.map_err(Error::database(
             "reading which units of work have joined a transaction",
         ))?;
@@ -173,7 +180,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// Records this unit of work in the joined transaction, so that [`Outbox::commit`] can set its `flags`.
     pub(super) async fn record_joined(&mut self, flags: Vec<CommitFlag>) -> Result<(), Error> {
         let failed = |error| Error::database("recording a joined unit of work")(error);
-        let connection = self.access.writer(&self.outbox).await?;
+        let connection = self.access.outbox_writer(&self.outbox).await?;
         let mut recorded = self.step.tracker.mark.as_ref().map(|mark| mark.number);
         // Savepoints slow a transaction down. A mark in a setting is already the record.
         if let Some(number) = recorded.take_if(|_| !DB::CAPABILITIES.has_settings) {

@@ -6,3 +6,4 @@ mod joined;
 pub(super) mod joined_units;
 pub(super) mod savepoint;
 pub(super) mod step;
+mod tenant_setting;

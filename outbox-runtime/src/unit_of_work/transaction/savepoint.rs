@@ -45,6 +45,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         let number = NEXT.fetch_add(1, Ordering::Relaxed);
         self.flush().await?;
         self.check_transaction().await?;
+        self.access.restore(&self.outbox, Ok(())).await?;
         self.run_savepoint("SAVEPOINT", number).await?;
         self.savepoints.push(OpenSavepoint {
             number,
@@ -83,6 +84,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         self.run_savepoint("ROLLBACK TO SAVEPOINT", savepoint.0)
             .await?;
         self.run_savepoint("RELEASE SAVEPOINT", savepoint.0).await?;
+        if let Some(setting) = &mut self.access.setting {
+            setting.rolled_back();
+        }
         Ok(())
     }
 
@@ -107,7 +111,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         self.flush().await?;
         self.needs_check = true;
         self.step.begin()?;
-        self.access.writer(&self.outbox).await
+        self.access.outbox_writer(&self.outbox).await
     }
 
     /// `change` names what a forgotten commit would lose.
@@ -120,7 +124,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
 
     async fn run_savepoint(&mut self, command: &str, number: u64) -> Result<(), Error> {
         self.step.begin_unchecked();
-        let connection = self.access.writer(&self.outbox).await?;
+        let connection = self.access.outbox_writer(&self.outbox).await?;
         DB::run(connection, format!("{command} outbox_savepoint_{number}"))
             .await
             .map_err(Error::database("working with a savepoint"))?;

@@ -401,6 +401,40 @@ mod in_own_transactions {
         assert_eq!(jobs.started(), [1, 3]);
     }
 
+    /// MySQL rolls back one transaction, with its savepoint. The limit belongs to the connection.
+    #[cfg(feature = "mysql")]
+    #[tokio::test]
+    #[ignore = "needs MySQL"]
+    async fn a_deadlock_leaves_the_lock_timeout_on_mysql() {
+        let fixture = outbox_tests::mysql().await;
+        let outbox = &fixture.outbox;
+        let first = enqueue(outbox, "job.plain", ("a", 1), Step::Succeed).await;
+        let second = enqueue(outbox, "job.plain", ("b", 1), Step::Succeed).await;
+        let both = tokio::sync::Barrier::new(2);
+        let cancel_both = async |[own, other]: [&JobHandle; 2]| {
+            let limit = "SELECT @@innodb_lock_wait_timeout DIV 1";
+            let mut transaction = fixture.pool.begin().await.unwrap();
+            let before = sqlx::MySql::number_in(&mut transaction, limit).await;
+            let joined = outbox.join(&mut transaction, MessageContext::new()).await;
+            let mut uow = joined.unwrap();
+            assert_eq!(uow.cancel_job(own).await.unwrap(), Cancelled);
+            both.wait().await;
+            let has_failed = uow.cancel_job(other).await.is_err();
+            uow.rollback().await.unwrap();
+            assert_eq!(
+                sqlx::MySql::number_in(&mut transaction, limit).await,
+                before
+            );
+            transaction.rollback().await.unwrap();
+            has_failed
+        };
+        let failed = tokio::join!(
+            cancel_both([&first, &second]),
+            cancel_both([&second, &first])
+        );
+        assert!(failed.0 || failed.1);
+    }
+
     /// The worker does not see the key, and must not send the request.
     async fn a_worker_waits_for_an_open_cancellation<DB: TestDatabase>(fixture: Fixture<DB>) {
         let (outbox, jobs) = (&fixture.outbox, Jobs::new());

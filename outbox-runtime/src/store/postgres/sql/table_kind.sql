@@ -32,6 +32,26 @@ SELECT relkind IN ('r', 'p') AS has_indexes,
         pg_relation_is_updatable(c.oid, false) & 8 = 0
         OR EXISTS (SELECT 1 FROM pg_trigger WHERE tgrelid = c.oid AND tgtype & 68 = 68)
         OR EXISTS (SELECT 1 FROM pg_rewrite WHERE ev_class = c.oid AND ev_type IN ('2', '3'))
-    ) AS refuses_add
+    ) AS refuses_add,
+    EXISTS (
+        -- A view reads its tables as its owner, unless it has `security_invoker`. Without a reader, the role reads them.
+        WITH RECURSIVE source (id, reader) AS (
+            SELECT c.oid, NULL::oid
+            UNION
+            SELECT refobjid, CASE WHEN (
+                SELECT option_value::boolean FROM pg_options_to_table(view.reloptions) WHERE option_name = 'security_invoker'
+            ) IS NOT true THEN view.relowner END
+            FROM source
+            JOIN pg_class AS view ON view.oid = id AND view.relkind = 'v'
+            JOIN pg_rewrite ON ev_class = id
+            JOIN pg_depend ON (classid, objid, refclassid) = ('pg_rewrite'::regclass, pg_rewrite.oid, 'pg_class'::regclass)
+        )
+        SELECT FROM source
+        JOIN pg_class AS base ON base.oid = id AND base.relrowsecurity
+        JOIN pg_policy ON polrelid = id
+        LEFT JOIN pg_roles ON pg_roles.oid = reader
+        WHERE reader IS NULL OR NOT (rolsuper OR rolbypassrls)
+            AND (base.relforcerowsecurity OR NOT pg_has_role(reader, base.relowner, 'USAGE'))
+    ) AS has_policy
 FROM pg_class AS c
 WHERE c.oid = to_regclass($1)

@@ -19,6 +19,7 @@ SELECT type = 'table' AS has_indexes,
         FROM {schema}.sqlite_master
         WHERE type = 'table' AND name = $1 COLLATE NOCASE AND sql LIKE '%CHECK%'
     ) AS checks,
-    type IN ('view', 'virtual') AS refuses_add
+    type IN ('view', 'virtual') AS refuses_add,
+    false AS has_policy
 FROM pragma_table_list($1)
 WHERE schema = $2

@@ -1,8 +1,11 @@
 //! Messages that their handler's `final_failure` has finished.
 
+use std::time::Duration;
+
 use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::dead_letters::{ParkedFilter, ParkedState};
 use outbox_runtime::prelude::*;
+use outbox_runtime::retention::{Cleaner, Retention};
 use outbox_tests::{Fixture, TestDatabase, on_each_database, raise};
 
 use crate::command::{CONFIRMED, assert_fields, outbox};
@@ -13,6 +16,7 @@ on_each_database!(
     final_failures_are_shown_with_their_errors_and_are_no_problem,
     #[mysql]
     many_discarded_messages_hide_no_final_failure,
+    an_emptied_message_is_shown_as_such_and_is_not_requeued,
 );
 
 #[domain_event(version = 1)]
@@ -154,4 +158,17 @@ async fn many_discarded_messages_hide_no_final_failure<DB: TestDatabase>(fixture
     fixture.run_sql(&today).await;
     let parts = ["10,000+ final failure(s)", "9,997+", "2+"];
     outbox(&fixture.url, "status").await.check(0, &parts);
+}
+
+async fn an_emptied_message_is_shown_as_such_and_is_not_requeued<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    add_discarded(&fixture, ("final.upload", 1), "120", true).await;
+    let retention = Retention::for_age(Duration::from_secs(60));
+    let cleaner = Cleaner::new(fixture.outbox.clone(), retention).unwrap();
+    cleaner.clean_once().await.unwrap();
+    let shown = outbox(&fixture.url, "messages show 1").await;
+    shown.check(0, &["  removed by retention", "(removed by retention)"]);
+    let requeued = outbox(&fixture.url, &format!("messages requeue 1 {CONFIRMED}")).await;
+    requeued.check(1, &["discarded"]);
 }

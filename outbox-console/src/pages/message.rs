@@ -46,7 +46,11 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
         section.card { (fields(service, &details)) }
         (card("Failed attempts", table(["Attempt", "Time", "Error"], attempts, "No attempt has failed.")))
         (card("Content", html! {
-            (parts::payload(request, &format!("Payload, {} bytes", number(message.payload_bytes)), &content.payload))
+            @if message.is_emptied() {
+                p.muted { "Retention has removed the payload and the errors." }
+            } @else {
+                (parts::payload(request, &format!("Payload, {} bytes", number(message.payload_bytes)), &content.payload))
+            }
             @if let Some(headers) = &content.headers { (parts::payload(request, "Headers", headers)) }
         }))
         @if !details.notes.is_empty() { (card("Notes of operators", table(["Time", "By", "Action", "Reason"], notes, ""))) }

@@ -5,6 +5,7 @@ use serde::de::DeserializeOwned;
 use sqlx::error::BoxDynError;
 
 use crate::domain::{CopyComparison, Equality, InvalidValue};
+use crate::error::error_text::Reason;
 use crate::handler::{
     Answer, CallError, CallRegistration, HandlerError, Lookup, Refusal, RequestError, RequestResult,
 };
@@ -96,10 +97,10 @@ impl<T> AnswerCodec<T> {
             .map_err(|error| {
                 HandlerError::refused(
                     Refusal::UndecodableAnswer,
-                    format!(
+                    Reason(format!(
                         "{}: {error}",
                         crate::store::stored_texts::UNDECODABLE_ANSWER
-                    ),
+                    )),
                 )
             })
     }

@@ -1,3 +1,5 @@
+use crate::error::error_text;
+
 /// An error of a broker's client library.
 pub type BoxError = Box<dyn std::error::Error + Send + Sync + 'static>;
 
@@ -65,6 +67,17 @@ impl PublishError {
     /// Whether the message was not sent.
     pub const fn is_withheld(&self) -> bool {
         matches!(self, Self::Withheld)
+    }
+
+    /// The parts of its text that the runtime has written, and not a broker or the user's publisher.
+    pub(crate) fn own_words(&self) -> Vec<String> {
+        error_text::own_words(self, |error| {
+            #[cfg(feature = "cloud-events")]
+            if error.is::<super::cloud_events::CloudEventError>() {
+                return true;
+            }
+            error.is::<Self>() || error.is::<Waiting>()
+        })
     }
 
     /// Whether nothing has failed, and the relay must ask again.

@@ -1,14 +1,20 @@
 //! The text of errors for logs, health reasons and parked messages. It has a limited length and contains no
 //! control characters, secrets or payloads.
+//!
+//! The texts of a payload are removed only from what the user's code, a database or a broker has said. Otherwise, a
+//! payload such as `{"status":"rejected"}` would change the runtime's "the request was rejected". The type of an error
+//! tells whose words it has.
 
 use std::any::Any;
 use std::error::Error;
+use std::iter::successors;
 
 use sqlx::error::{DatabaseError, UnexpectedNullError};
 use time::error::ComponentRange;
 
-use super::passwords::hide_passwords;
-use crate::domain::InvalidValue;
+use super::passwords::{replace, secrets_of_error};
+use super::payload_texts::{self, one_line};
+use crate::domain::{DecodeError, EncodeError, InvalidValue, KeyError};
 
 /// Logs and health reasons keep this many characters of the start of a long error.
 const MAX_CHARS: usize = 300;
@@ -16,8 +22,6 @@ const MAX_CHARS: usize = 300;
 const END_CHARS: usize = 100;
 /// Maximum length of the cause that is stored with a parked message.
 const MAX_CAUSE_BYTES: usize = 2_000;
-/// Shorter payloads, such as `{}`, are not removed from texts, because other texts can contain them by chance.
-const MIN_PAYLOAD_BYTES: usize = 8;
 
 /// The problem and its solution if a connection pooler does not support prepared statements.
 pub(crate) const NO_PREPARED_STATEMENTS: &str = "the connections go through a pooler that does not \
@@ -25,24 +29,49 @@ pub(crate) const NO_PREPARED_STATEMENTS: &str = "the connections go through a po
     `max_prepared_statements` (PgBouncer 1.21 or later), use session mode, or connect to PostgreSQL \
     directly";
 
-/// The reason why a row of the outbox tables can't be read. It contains no value.
+/// An error in the runtime's own words. It contains no value.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
 pub(crate) struct Reason(pub(crate) String);
 
+/// A panic of the user's code.
+#[derive(Debug, thiserror::Error)]
+#[error("{code} panicked: {source}")]
+pub(crate) struct Panicked {
+    code: &'static str,
+    source: Box<dyn Error + Send + Sync>,
+}
+
+impl Panicked {
+    pub(crate) fn new(code: &'static str, panic: &(dyn Any + Send)) -> Self {
+        let source = of_panic(panic).into();
+        Self { code, source }
+    }
+}
+
 /// An error and its causes in one line, for logs and health reasons. Secrets are hidden.
 pub(crate) fn of_error(error: &(dyn Error + 'static)) -> String {
-    sanitize(&with_causes(error), MAX_CHARS)
+    brief(&with_causes(error), &[], &[])
 }
 
-/// Like [`of_error`], and removes the message's payload.
-pub(crate) fn of_failure(error: &(dyn Error + 'static), payload: Option<&str>) -> String {
-    sanitize(&remove_payload(payload, with_causes(error)), MAX_CHARS)
+/// Like [`cause`], with the length for logs and health reasons.
+pub(crate) fn brief(text: &str, own_words: &[String], payloads: &[&str]) -> String {
+    let line = sanitize(text, own_words, payloads);
+    let length = line.chars().count();
+    if length <= MAX_CHARS + END_CHARS {
+        return line;
+    }
+    let end = line.chars().skip(length - END_CHARS);
+    line.chars()
+        .take(MAX_CHARS)
+        .chain(['…'])
+        .chain(end)
+        .collect()
 }
 
-/// The cause to store with a parked message, without the message's payload.
-pub(crate) fn cause(text: &str, payload: Option<&str>) -> String {
-    let text = sanitize(&remove_payload(payload, text.to_owned()), usize::MAX);
+/// The cause to store with a parked message, without the texts of the payloads. Its `own_words` stay.
+pub(crate) fn cause(text: &str, own_words: &[String], payloads: &[&str]) -> String {
+    let text = sanitize(text, own_words, payloads);
     if text.len() <= MAX_CAUSE_BYTES {
         return text;
     }
@@ -50,6 +79,34 @@ pub(crate) fn cause(text: &str, payload: Option<&str>) -> String {
     let start = text.get(..text.floor_char_boundary(half));
     let end = text.get(text.ceil_char_boundary(text.len() - half)..);
     [start, Some("…"), end].into_iter().flatten().collect()
+}
+
+/// The parts of [`with_causes`] that the runtime has written. `is_own` knows its types of errors above this module.
+pub(crate) fn own_words(
+    error: &(dyn Error + 'static),
+    is_own: fn(&(dyn Error + 'static)) -> bool,
+) -> Vec<String> {
+    let mut words = Vec::new();
+    for error in successors(Some(error), |&error| error.source()) {
+        let is_known = is_own(error)
+            || has_no_value(error)
+            || error.is::<Panicked>()
+            || error.is::<DecodeError>()
+            || error.is::<EncodeError>()
+            || error.is::<KeyError>()
+            || error.is::<sqlx::Error>();
+        if !is_known {
+            continue;
+        }
+        let text = describe(error);
+        let quotes = error.source().into_iter();
+        let mut quotes = quotes.flat_map(|source| [source.to_string(), describe(source)]);
+        match quotes.find_map(|quote| text.split_once(&format!(": {quote}"))) {
+            Some((before, after)) => words.extend([before, after].map(str::to_owned)),
+            None => words.push(text),
+        }
+    }
+    words
 }
 
 /// The message of a panic.
@@ -123,16 +180,18 @@ fn is_decoding(error: &(dyn Error + 'static)) -> bool {
 pub(crate) fn reason(source: &(dyn Error + 'static)) -> String {
     // sqlx has no type for this error. The text contains only types.
     let is_mismatch = source.to_string().starts_with("mismatched types; ");
-    let is_known = is_mismatch
-        || source.is::<Reason>()
-        || source.is::<InvalidValue>()
-        || source.is::<ComponentRange>()
-        || source.is::<UnexpectedNullError>()
-        || source.is::<serde_json::Error>();
-    match is_known {
+    match is_mismatch || has_no_value(source) {
         true => format!(": {}", describe(source)),
         false => String::new(),
     }
+}
+
+fn has_no_value(error: &(dyn Error + 'static)) -> bool {
+    error.is::<Reason>()
+        || error.is::<InvalidValue>()
+        || error.is::<ComponentRange>()
+        || error.is::<UnexpectedNullError>()
+        || error.is::<serde_json::Error>()
 }
 
 /// Whether a prepared statement is missing or belongs to another connection. The reason is a connection
@@ -185,30 +244,14 @@ pub(crate) fn duplicate_key(message: &str) -> Option<&str> {
     message.rsplit_once("' for key '")?.1.strip_suffix('\'')
 }
 
-/// Replaces a message's payload in a text. Call it before the text is shortened.
-pub(crate) fn remove_payload(payload: Option<&str>, text: String) -> String {
-    match payload.filter(|payload| payload.len() >= MIN_PAYLOAD_BYTES) {
-        Some(payload) => text.replace(payload, "(payload)"),
-        None => text,
-    }
-}
-
-/// Writes the text in one line, without control characters and credentials. Of a long one, it keeps the first
-/// `max_chars` and the end.
-fn sanitize(text: &str, max_chars: usize) -> String {
-    let mut line = Vec::from_iter(text.split_whitespace()).join(" ");
-    line.retain(|c| !c.is_control());
-    let line = hide_passwords(&line).into_owned();
-    let length = line.chars().count();
-    if length <= max_chars.saturating_add(END_CHARS) {
-        return line;
-    }
-    let end = line.chars().skip(length - END_CHARS);
-    line.chars()
-        .take(max_chars)
-        .chain(['…'])
-        .chain(end)
-        .collect()
+/// Writes the text in one line, without secrets and payloads. Both are found before either is replaced, because a
+/// payload can contain the word by which a secret is found.
+fn sanitize(text: &str, own_words: &[String], payloads: &[&str]) -> String {
+    let line = one_line(text);
+    let mut parts = secrets_of_error(&line);
+    let quotes = payload_texts::find(&line, own_words, payloads);
+    parts.extend(quotes.into_iter().map(|part| (part, "(payload)")));
+    replace(&line, parts).into_owned()
 }
 
 /// Replaces quoted text, and words with a digit or an `@`, by `?`. Stored cause ids depend on the result.
@@ -239,127 +282,4 @@ pub(crate) fn pattern(cause: &str) -> String {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn credentials_and_control_characters_are_removed() {
-        assert_eq!(
-            sanitize(
-                "can't reach\n amqp://me:s3cret@broker:5672/x?y=a@b \u{1b}[31m",
-                MAX_CHARS
-            ),
-            "can't reach amqp://me:***@broker:5672/x?y=a@b [31m"
-        );
-        assert_eq!(sanitize("http://host/a@b", MAX_CHARS), "http://host/a@b");
-    }
-
-    #[test]
-    fn long_texts_are_truncated_between_characters() {
-        let text = sanitize(&"é".repeat(1000), MAX_CHARS);
-        assert_eq!(text.chars().count(), MAX_CHARS + 1 + END_CHARS);
-    }
-
-    #[test]
-    fn payloads_are_removed() {
-        let error = std::io::Error::other("can't send {\"card\":\"4711\"} to the broker");
-        let text = with_causes(&error);
-        assert_eq!(
-            cause(&text, Some("{\"card\":\"4711\"}")),
-            "can't send (payload) to the broker"
-        );
-        assert_eq!(cause(&text, Some("s")), cause(&text, None));
-        assert_eq!(
-            of_failure(&error, Some("{\"card\":\"4711\"}")),
-            "can't send (payload) to the broker"
-        );
-    }
-
-    #[test]
-    fn a_cause_has_a_limited_length_and_one_line() {
-        assert_eq!(cause("a\nb\u{0}c \u{7f}", None), "a bc ");
-        let long = cause(&format!("{}: disk full", "é".repeat(3_000)), None);
-        assert!(long.len() <= MAX_CAUSE_BYTES && long.ends_with("é: disk full"));
-    }
-
-    #[derive(Debug, thiserror::Error)]
-    #[error(transparent)]
-    struct Wrapped(sqlx::Error);
-
-    #[test]
-    fn rejected_values_are_removed() {
-        let rejected = || serde_json::from_str::<i64>("\"MARKER\"").unwrap_err();
-        let in_column = |source| sqlx::Error::ColumnDecode {
-            index: "contact".to_owned(),
-            source,
-        };
-        let of_type = in_column("invalid value \"MARKER\" for enum Status".into());
-        assert_eq!(with_causes(&of_type), "column contact can't be decoded");
-        let store = crate::store::Error::Database {
-            operation: "loading",
-            source: in_column(rejected().into()),
-        };
-        let wrapped = Wrapped(in_column(rejected().into()));
-        let decoded = sqlx::Error::Decode(rejected().into());
-        for error in [
-            &rejected() as &(dyn Error + 'static),
-            &store,
-            &wrapped,
-            &decoded,
-        ] {
-            let text = with_causes(error);
-            assert!(!text.contains("MARKER"), "{text}");
-            assert!(text.contains("at line 1, column 8"), "{text}");
-        }
-        assert!(!format!("{store:?}").contains("MARKER"));
-        let mismatch = "mismatched types; Rust type `i64` is not compatible with `TEXT`";
-        assert!(with_causes(&in_column(mismatch.into())).ends_with(mismatch));
-    }
-
-    #[test]
-    fn values_are_removed_from_numbered_errors() {
-        for (text, kept) in [
-            (
-                "1062 (23000): Duplicate entry 'a' for key 'MARKER' for key 'email'",
-                "'email'",
-            ),
-            (
-                "1366 (HY000): Incorrect integer value: 'it's MARKER' for column 'n'",
-                "Incorrect integer",
-            ),
-            (
-                "1292 (22007): Truncated incorrect DOUBLE value: 'MARKER'",
-                "22007",
-            ),
-            (
-                "1064 (42000): You have an error near 'MARKER' at line 1",
-                "1064",
-            ),
-            (
-                "1146 (42S02): Table 'shop.orders' doesn't exist",
-                "'shop.orders'",
-            ),
-            (
-                "1461 (HY000): Can't create more statements",
-                "more statements",
-            ),
-        ] {
-            let text = of_numbered(text).unwrap();
-            assert!(text.contains(kept) && !text.contains("MARKER"), "{text}");
-        }
-        assert_eq!(of_numbered("(code: 5) database is locked"), None);
-    }
-
-    #[test]
-    fn causes_are_not_repeated() {
-        let error = crate::store::Error::Database {
-            operation: "reading",
-            source: sqlx::Error::PoolClosed,
-        };
-        let text = of_error(&error);
-        assert!(
-            text.starts_with("the database failed while reading: "),
-            "{text}"
-        );
-    }
-}
+mod tests;

@@ -3,4 +3,5 @@
 pub(crate) mod error_text;
 pub(crate) mod options_error;
 pub(crate) mod passwords;
+mod payload_texts;
 pub(crate) mod problem;

@@ -1,8 +1,9 @@
 //! The one filter for secrets. It finds them by their place in a text, and keeps the rest, which names the cause.
 //!
-//! The functions below `hide_passwords` get the text in lower case, which has the same offsets.
+//! The functions that find secrets get the text in lower case, which has the same offsets.
 
 use std::borrow::Cow;
+use std::collections::HashMap;
 use std::ops::Range;
 
 const HIDDEN: &str = "***";
@@ -12,6 +13,7 @@ const PASSWORDS: &str = "password passwd pwd passphrase";
 const KEYS: &str = "secret token apikey api_key api-key accesskey access_key accountkey secretkey secret_key private_key signature";
 /// The names of secrets in the query of a URL.
 const IN_QUERY: &str = "pass key subscription-key sig auth jwt";
+const HTTP_SCHEMES: &str = "http https";
 /// In these URLs, a user without a password is no secret. In others, it can be a token.
 const USER_SCHEMES: &str = "postgres postgresql mysql mariadb sqlite sip ssh file";
 /// A lower number after a colon is more likely the start of a password.
@@ -32,27 +34,92 @@ const MAX_CREDENTIALS: usize = 8_192;
 /// assert_eq!(hide_passwords(error), "smtp://shop:***@mail:587 refused ada@example.org");
 /// ```
 pub fn hide_passwords(text: &str) -> Cow<'_, str> {
+    let parts = secrets(&text.to_ascii_lowercase()).collect();
+    replace(text, parts)
+}
+
+/// A part of a text, and what stands in its place.
+pub(super) type Replacement = (Range<usize>, &'static str);
+
+/// Finds the passwords of an error, and all of its HTTP URLs but the scheme, the host and the port. A webhook has its
+/// secret in the path, where no name marks it.
+pub(super) fn secrets_of_error(text: &str) -> Vec<Replacement> {
     let lower = text.to_ascii_lowercase();
-    let mut secrets = Vec::from_iter(
-        in_urls(&lower)
-            .chain(in_values(&lower))
-            .chain(in_authorizations(&lower)),
-    );
-    secrets.retain(|secret| !secret.is_empty());
-    if secrets.is_empty() {
+    let of_urls = [in_http_urls(&lower), in_parsed_urls(&lower)].concat();
+    let of_urls = of_urls.into_iter().map(|part| (part, ""));
+    of_urls.chain(secrets(&lower)).collect()
+}
+
+/// Parts that overlap get one replacement, that of the first.
+pub(super) fn replace(text: &str, mut parts: Vec<Replacement>) -> Cow<'_, str> {
+    parts.retain(|(part, _)| !part.is_empty());
+    if parts.is_empty() {
         return Cow::Borrowed(text);
     }
-    secrets.sort_by_key(|secret| secret.start);
+    parts.sort_by_key(|(part, _)| part.start);
     let (mut shown, mut done) = (String::new(), 0);
-    for secret in secrets {
-        if let Some(before) = text.get(done..secret.start) {
+    for (part, replacement) in parts {
+        if let Some(before) = text.get(done..part.start) {
             shown.push_str(before);
-            shown.push_str(HIDDEN);
+            shown.push_str(replacement);
         }
-        done = done.max(secret.end);
+        done = done.max(part.end);
     }
     shown.push_str(text.get(done..).unwrap_or_default());
     Cow::Owned(shown)
+}
+
+fn secrets(text: &str) -> impl Iterator<Item = Replacement> {
+    in_urls(text)
+        .chain(in_values(text))
+        .chain(in_authorizations(text))
+        .map(|secret| (secret, HIDDEN))
+}
+
+/// Finds the credentials of each HTTP URL, and what follows its port.
+fn in_http_urls(text: &str) -> Vec<Range<usize>> {
+    let credentials: HashMap<_, _> = in_urls(text).map(|one| (one.start, one.end + 1)).collect();
+    let (mut parts, mut done) = (Vec::new(), 0);
+    for (colon, _) in text.match_indices(':') {
+        let (scheme, rest) = (text.split_at(colon).0, text.split_at(colon + 1).1);
+        // JSON can escape a slash.
+        let has_slash = rest.trim_start_matches('\\').starts_with('/');
+        if colon < done || !has_slash || !ends_with_any(scheme, HTTP_SCHEMES) {
+            continue;
+        }
+        let start = text.len() - rest.trim_start_matches(['/', '\\']).len();
+        let host = credentials.get(&start).copied().unwrap_or(start);
+        let path = text
+            .split_at(host)
+            .1
+            .trim_start_matches(|c: char| c.is_alphanumeric() || "-._~%:[]{}".contains(c));
+        let path_start = text.len() - path.len();
+        done = path_start;
+        if path.trim_start_matches('\\').starts_with(['/', '?', '#']) {
+            let word = path.split([' ', '"', '`']).next().unwrap_or_default();
+            // The punctuation belongs to the sentence.
+            done += word.trim_end_matches(|c| ".,:;)]}>'\\".contains(c)).len();
+        }
+        parts.extend([start..host, path_start..done]);
+    }
+    parts
+}
+
+/// Finds the same in the `Debug` output of `url::Url`, which has a field for each part.
+fn in_parsed_urls(text: &str) -> Vec<Range<usize>> {
+    let mut parts = Vec::new();
+    let mut end = text.len();
+    for (start, _) in text.rmatch_indices("url { scheme: ") {
+        let fields = text.get(start..end).unwrap_or_default();
+        let fields = fields.split(" }").next().unwrap_or_default();
+        let place = |name| start + fields.find(name).unwrap_or(fields.len());
+        if fields.contains("\"http") {
+            parts.push(place(", cannot_be_a_base: ")..place(", host: "));
+            parts.push(place(", path: ")..start + fields.len());
+        }
+        end = start;
+    }
+    parts
 }
 
 fn ends_with_any(text: &str, ends: &str) -> bool {
@@ -78,7 +145,7 @@ fn in_urls(text: &str) -> impl Iterator<Item = Range<usize>> {
             .filter(|(_, scheme)| scheme.chars().all(char::is_alphabetic))
             .map_or(rest, |(own, _)| own);
         let authority = rest.split(['/', ' ', '"']).next()?;
-        let is_web = ends_with_any(scheme, "http https");
+        let is_web = ends_with_any(scheme, HTTP_SCHEMES);
         let host_end = authority
             .find(']')
             .filter(|_| authority.starts_with('['))

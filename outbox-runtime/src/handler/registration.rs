@@ -10,6 +10,7 @@ use super::state::{StateRequirement, States};
 use crate::domain::{
     Content, DecodeError, EventDecoder, KeyScope, Message, Tenants, has_no_values,
 };
+use crate::error::error_text::Reason;
 use crate::store::trace::Trace;
 use crate::store::{Backend, ConsumerList};
 use crate::unit_of_work::UnitOfWork;
@@ -133,7 +134,7 @@ impl HandlerRegistration {
             return Ok(KeyScope::default());
         };
         let tenant = tenants.resolve(&message.metadata.headers, self.needs_tenant);
-        let tenant = tenant.map_err(HandlerError::permanent)?;
+        let tenant = tenant.map_err(|error| HandlerError::permanent(Reason(error.to_string())))?;
         Ok(tenants.scope(tenant.filter(|_| !self.is_unique_across_tenants)))
     }
 

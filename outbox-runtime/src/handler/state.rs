@@ -58,10 +58,10 @@ impl States {
             .and_then(|value| value.downcast_ref::<T>())
             .map(|value| State(value.clone()))
             .ok_or_else(|| {
-                HandlerError::permanent(format!(
+                HandlerError::permanent(Reason(format!(
                     "missing state of type {}; set it with `App::state`",
                     type_name::<T>()
-                ))
+                )))
             })
     }
 }

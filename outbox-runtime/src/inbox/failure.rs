@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use crate::broker::POSITION_HEADER;
 use crate::domain::Metadata;
-use crate::error::error_text::{self, with_causes};
-use crate::handler::{Classify, FailureKind, HandlerError, Refusal};
+use crate::error::error_text::{self, Panicked, Reason, with_causes};
+use crate::handler::{CallError, Classify, FailureKind, HandlerError, Refusal};
 use crate::policy::backoff::Backoff;
 use crate::store::stored_texts::UNDECODABLE;
 use crate::store::{Cause, Error, FailureCode, UsageError};
@@ -26,11 +26,6 @@ const CONFLICT_RETRIES: u32 = 20;
 /// Each conflict means that another unit of work was successful. So short delays are enough.
 const CONFLICT_BACKOFF: Backoff = Backoff::new(Duration::from_millis(5), MAX_CONFLICT_DELAY);
 const MAX_CONFLICT_DELAY: Duration = Duration::from_millis(250);
-
-/// The handler did not finish within its timeout.
-#[derive(Debug, thiserror::Error)]
-#[error("the handler timed out after {0:?}; if it needs more time, increase its `timeout`")]
-struct HandlerTimeout(Duration);
 
 /// Why an attempt to handle a message failed.
 #[derive(Debug)]
@@ -55,6 +50,8 @@ pub(crate) struct Failure {
     pub(super) repeats_effect: bool,
     /// The error with its causes.
     pub(super) reason: String,
+    /// The parts of `reason` that the runtime has written.
+    pub(super) own_words: Vec<String>,
 }
 
 /// A parked message that is still early.
@@ -117,20 +114,24 @@ impl Failure {
         if let Some(crash) = panic.downcast_ref::<crate::fault::SimulatedCrash>() {
             return Self::of_handler(&HandlerError::transient(crash.to_string()));
         }
-        let message = error_text::of_panic(panic);
-        let reason = format!("the handler panicked: {message}");
-        Self::of_handler(&HandlerError::transient(reason))
+        Self::of_handler(&HandlerError::transient(Panicked::new(
+            "the handler",
+            panic,
+        )))
     }
 
     pub(super) fn timed_out(limit: Duration) -> Self {
-        Self::of_handler(&HandlerError::transient(HandlerTimeout(limit)))
+        let reason = format!(
+            "the handler timed out after {limit:?}; if it needs more time, increase its `timeout`"
+        );
+        Self::of_handler(&HandlerError::transient(Reason(reason)))
     }
 
     /// The runtime has kept the user's code from running or finishing. A retry can succeed.
     pub(super) fn of_runtime(cause: FailureCode, reason: &'static str) -> Self {
         Self {
             cause,
-            ..Self::of_handler(&HandlerError::transient(reason))
+            ..Self::of_handler(&HandlerError::transient(Reason(reason.to_owned())))
         }
     }
 
@@ -144,7 +145,7 @@ impl Failure {
         Self {
             cause,
             raises_event: false,
-            ..Self::of_handler(&HandlerError::permanent(reason.into()))
+            ..Self::of_handler(&HandlerError::permanent(Reason(reason.into())))
         }
     }
 
@@ -182,7 +183,13 @@ impl Failure {
             min_delay: Duration::ZERO,
             repeats_effect: false,
             reason: with_causes(error),
+            own_words: error_text::own_words(error, is_own),
         }
+    }
+
+    /// The reason to log or store, without secrets and without the texts of the payloads.
+    pub(super) fn reason_without(&self, payloads: &[&str]) -> String {
+        error_text::cause(&self.reason, &self.own_words, payloads)
     }
 
     /// The value for spans and metrics.
@@ -210,6 +217,23 @@ impl Failure {
             retries => CONFLICT_BACKOFF.delay(retries),
         })
     }
+}
+
+/// Whether the runtime has written the text of an error.
+fn is_own(error: &(dyn StdError + 'static)) -> bool {
+    match error
+        .downcast_ref::<HandlerError>()
+        .map(HandlerError::get_ref)
+    {
+        Some(inner) => is_own(inner) || inner.is::<Reason>(),
+        None => error.is::<Error>() || error.is::<CallError>(),
+    }
+}
+
+/// An error about a message in one line, for the log.
+pub(super) fn without_payload(error: &(dyn StdError + 'static), payload: &str) -> String {
+    let own_words = error_text::own_words(error, is_own);
+    error_text::brief(&with_causes(error), &own_words, &[payload])
 }
 
 /// Whether a message without a consumer has the bytes of an invalid one. Other releases can requeue such a message.

@@ -99,7 +99,7 @@ impl<'a> KeyedMessage<'a> {
     pub(super) fn other_event(self, owner: &KeyOwner) -> Failure {
         let (own, first) = (
             &self.message.metadata,
-            error_text::cause(&owner.event_type, None),
+            error_text::cause(&owner.event_type, &[], &[]),
         );
         let reason = format!(
             "{REUSED_KEY}has the same key, but other content: {first} {} has it, and this is {} {}; requeue it if it \

@@ -52,7 +52,7 @@ pub struct JobStatus {
     pub state: JobState,
     /// The number of its failed attempts. It is 0 again once the job is done.
     pub attempts: u32,
-    /// The error of the last failed attempt, as operators see it: without passwords and the values of the payload.
+    /// The error of the last failed attempt, as operators see it: without passwords and the texts of the payload.
     pub last_error: Option<String>,
     /// Why it was parked, while it waits in the database. The reason may have ended since, as a pause does.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -53,7 +53,10 @@ impl Ages {
                      ages, unless that is intended"
                 ));
                 let of_consumers = rows().filter(|row| !row.consumer.is_empty());
-                (with_own(of_consumers.collect()), warning)
+                let mut retention = with_own(of_consumers.collect());
+                retention.keeps_contents =
+                    own.keeps_contents || service.keeps_contents || service.dead_letters.is_some();
+                (retention, warning)
             }
         }
     }

@@ -73,7 +73,10 @@ impl Retention {
                 own.map(keep).reduce(longer).flatten()
             });
         let archive = tables.iter().any(|row| row.archives);
+        // An app without `dead_letters` keeps the rows forever, and one with it needs their payloads.
+        let has_age = |row: &&RetentionRow| row.subject == "dead_letters" && row.age.is_some();
         let mut all = Self {
+            keeps_contents: dead_letters.is_none() && tables.iter().any(has_age),
             outbox,
             journal,
             inbox,
@@ -218,6 +221,10 @@ mod tests {
             for one in &all {
                 assert!(!one.keeps_longer_than(&longest), "{one}\n{longest}");
                 assert!(longest.archive || !one.archive);
+                assert_eq!(
+                    longer(one.contents(), longest.contents()),
+                    longest.contents()
+                );
                 if let Some((names, keep)) = &one.inbox_of {
                     let (all_names, kept) = longest.inbox_of.as_ref().unwrap();
                     assert!(names.is_subset(all_names) && kept.or(*keep) == *kept);

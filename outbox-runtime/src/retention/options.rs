@@ -78,6 +78,8 @@ pub struct Retention {
     pub(super) inbox_of: Option<(BTreeSet<String>, Keep)>,
     pub(super) requests: Option<Keep>,
     pub(super) dead_letters: Option<Keep>,
+    /// Discarded messages keep their payloads and errors, although `dead_letters` is not set.
+    pub(crate) keeps_contents: bool,
     pub(super) archive: bool,
     pub(super) pass: PassOptions,
 }
@@ -123,6 +125,9 @@ impl Retention {
     }
 
     /// Deletes published events, by the time at which they occurred. Default: keep all.
+    ///
+    /// A discarded message loses its payload and its errors at the same age, unless you set
+    /// [`dead_letters`](Self::dead_letters) or [`archive`](Self::archive).
     pub fn outbox(mut self, keep: Keep) -> Self {
         self.outbox = Some(keep);
         self
@@ -190,7 +195,8 @@ impl Retention {
     }
 
     /// Deletes discarded messages, by the time at which they were discarded, and the operators' notes about messages
-    /// that no longer exist. Default: keep all.
+    /// that no longer exist. Until then, a message keeps its payload and its errors. Default: keep all messages and notes,
+    /// but payloads and errors only for the age of [`outbox`](Self::outbox).
     ///
     /// A discarded message is skipped when it is redelivered, but only while it is stored. So it stays at least for the age
     /// of [`inbox`](Self::inbox), if that is set. Dead messages that were not discarded are always kept.
@@ -262,6 +268,13 @@ impl Retention {
         Some(self.dead_letters?.or(Keep::for_age(keys)))
     }
 
+    /// The age of its event at which a discarded message loses its payload and errors. An archived event never expires.
+    pub(super) fn contents(&self) -> Option<Keep> {
+        let is_kept = self.keeps_contents || self.dead_letters.is_some() || self.archive;
+        let events = self.outbox.filter(|_| !is_kept)?;
+        Some(Keep::for_age(events.age))
+    }
+
     pub(crate) fn tables(&self) -> impl Iterator<Item = (RetentionTable, Keep)> {
         [
             self.outbox.map(|keep| (RetentionTable::Outbox, keep)),
@@ -294,6 +307,9 @@ impl fmt::Display for Retention {
             None => format!("{rows} forever"),
         });
         f.write_str(&texts.join(", "))?;
+        if let Some(keep) = self.contents() {
+            write!(f, ", payloads and errors of discarded messages for {keep}")?;
+        }
         if let Some(keep) = self.long_lifetime() {
             let names = Vec::from_iter(self.long_consumers().map(String::as_str));
             write!(f, ", inbox keys of {} for {keep}", names.join(" and "))?;
@@ -369,7 +385,8 @@ mod tests {
         assert_eq!(
             Retention::for_age(30 * day).to_string(),
             "published events for 30 days, journal entries for 30 days, inbox keys for 30 days, \
-             discarded dead letters forever, keys of requests for 30 days"
+             discarded dead letters forever, keys of requests for 30 days, payloads and errors of \
+             discarded messages for 30 days"
         );
         let retention = Retention::new()
             .outbox(Keep::for_age(day).at_least(100))
@@ -377,7 +394,8 @@ mod tests {
         assert_eq!(
             retention.to_string(),
             "published events for 1 day (at least 100 rows), journal entries forever, inbox keys for \
-             90s, discarded dead letters forever, keys of requests forever"
+             90s, discarded dead letters forever, keys of requests forever, payloads and errors of \
+             discarded messages for 1 day"
         );
     }
 }

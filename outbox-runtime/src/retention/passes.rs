@@ -13,7 +13,7 @@ use crate::coordination::lease::Lease;
 use crate::health::HealthHandle;
 use crate::lock::lock;
 use crate::policy::backoff::Backoff;
-use crate::service::{Service, store_write};
+use crate::service::{Service, store_read, store_write};
 use crate::store::{Error, KeyRule, RemovalRequest, RemovalResult, RetentionTable, Role};
 use crate::task::{Runner, Task};
 use crate::telemetry::metrics::REMOVED;
@@ -99,8 +99,11 @@ impl CleanerPart {
     }
 
     /// The first step on each table, with the rule for the inbox. With two lifetimes of keys, the inbox is passed twice.
-    async fn first_steps(&self) -> Result<Vec<(RemovalRequest, Option<KeyRule>)>, Error> {
-        let (retention, mut steps) = (self.current().await?, Vec::new());
+    async fn first_steps(
+        &self,
+        retention: &Retention,
+    ) -> Result<Vec<(RemovalRequest, Option<KeyRule>)>, Error> {
+        let mut steps = Vec::new();
         let rule = |spared| KeyRule {
             spared,
             keep_keys_without_message_id: retention.keep_keys_without_message_id,
@@ -116,7 +119,7 @@ impl CleanerPart {
             };
             match (table, retention.long_lifetime()) {
                 (RetentionTable::Inbox, Some(long)) => {
-                    let spared = self.spared_consumers(&retention).await?;
+                    let spared = self.spared_consumers(retention).await?;
                     steps.push((step(keep), Some(rule(spared))));
                     steps.push((step(long), Some(rule(Vec::new()))));
                 }
@@ -153,7 +156,8 @@ impl CleanerPart {
         progress: &mut (dyn FnMut(u64) + Send),
     ) -> Result<Option<Removed>, Error> {
         let (mut removed, mut refusal, pass) = (Removed::default(), None, self.retention.pass);
-        for (mut request, rule) in self.first_steps().await? {
+        let retention = self.current().await?;
+        for (mut request, rule) in self.first_steps(&retention).await? {
             let (table, mut next_check) = (request.table, Instant::now());
             let mut keys = match rule {
                 Some(rule) => Some(KeyPass::begin(&self.service, rule, &request).await?),
@@ -207,7 +211,38 @@ impl CleanerPart {
                 let _ = store_write!(self.service, "removing failures", remove_failures());
             }
         }
+        if let Some(keep) = retention.contents() {
+            self.remove_contents(keep.age, leased).await?;
+        }
         refusal.map_or(Ok(Some(removed)), Err)
+    }
+
+    /// Removes the payloads and errors of the discarded messages whose events are older than `age`.
+    async fn remove_contents(&self, age: Duration, leased: bool) -> Result<(), Error> {
+        const REMOVING: &str = "removing the payloads of discarded messages";
+        let (pass, mut after) = (self.retention.pass, 0);
+        loop {
+            let task = self.health.track_task("a step of retention");
+            let ids = match store_read!(
+                self.service,
+                REMOVING,
+                expired_contents(age, after, pass.chunk)
+            ) {
+                // The role of a cleaner can be limited to other tables.
+                Err(error) if self.ages == Ages::Own && error.lacks_privilege() => return Ok(()),
+                ids => ids?,
+            };
+            let Some(&last) = ids.last() else {
+                return Ok(());
+            };
+            if leased && self.lease.renew(&self.health).await?.1.older > 0 {
+                return Ok(());
+            }
+            store_write!(self.service, REMOVING, remove_contents(&ids))?;
+            after = last;
+            drop(task);
+            sleep(pass.pause).await;
+        }
     }
 
     async fn remove_finished(

@@ -20,7 +20,7 @@ use super::locked::{LockedSaga, lane_of};
 use super::messages::{DueTimeout, inbox_key};
 use super::step::{Step, on_event, on_timeout};
 use crate::domain::{DomainEvent, Envelope, MessageContext};
-use crate::error::error_text;
+use crate::error::error_text::{self, Reason};
 use crate::handler::{HandlerCall, HandlerError, Refusal};
 use crate::service::AfterCommit;
 use crate::store::{
@@ -89,10 +89,10 @@ async fn step_or_park<DB: Backend>(
         return ignore();
     };
     if !registration.is_unique_across_tenants && saga.is_of_other_tenant() {
-        return Ok(Err(HandlerError::permanent(format!(
+        return Ok(Err(HandlerError::permanent(Reason(format!(
             "the saga {name} {id:?} belongs to another tenant; call `Tenants::separate_keys` and requeue the message, or \
              add `unique_across_tenants` if several tenants take part in one saga"
-        ))));
+        )))));
     }
     let key = inbox_key(&saga.row.key, message_id);
     // Early messages wait for the start, so it can't wait behind them.

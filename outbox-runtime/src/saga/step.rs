@@ -6,6 +6,7 @@ use std::mem;
 use super::context::SagaContext;
 use super::definition::{Method, Next, On, Saga, read_state};
 use crate::domain::{CopyComparison, DomainEvent, Envelope, MessageId, Metadata};
+use crate::error::error_text::Reason;
 use crate::handler::{HandlerError, Refusal, States};
 use crate::store::commit::storable;
 use crate::store::{
@@ -255,7 +256,7 @@ fn unknown_timeout(row: &SagaRow, name: &str) -> HandlerError {
 fn refuse(row: &SagaRow, refusal: Refusal, reason: &str) -> HandlerError {
     HandlerError::refused(
         refusal,
-        format!("the saga {} {:?} {reason}", row.saga, row.id),
+        Reason(format!("the saga {} {:?} {reason}", row.saga, row.id)),
     )
 }
 

@@ -191,7 +191,7 @@ async fn catch_panic<T>(name: &str, work: impl Future<Output = T>) -> Result<T, 
     result.map_err(|panic| {
         format!(
             "{name} panicked: {}",
-            error_text::cause(error_text::of_panic(&*panic), None)
+            error_text::cause(error_text::of_panic(&*panic), &[], &[])
         )
     })
 }

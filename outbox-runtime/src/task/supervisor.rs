@@ -57,7 +57,7 @@ fn describe(result: Result<Result<(), String>, Box<dyn Any + Send>>) -> String {
         Ok(Err(error)) => format!("failed: {error}"),
         Err(panic) => format!(
             "panicked: {}",
-            error_text::cause(error_text::of_panic(&*panic), None)
+            error_text::cause(error_text::of_panic(&*panic), &[], &[])
         ),
     }
 }

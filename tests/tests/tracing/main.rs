@@ -8,6 +8,8 @@
 
 mod contexts;
 mod payloads;
+#[cfg(feature = "all-tests")]
+mod quotes;
 mod recorder;
 mod shop;
 mod spans;

@@ -130,6 +130,10 @@ impl Shown<'_> {
             &content.payload,
             self.show_payload,
         ));
+        if message.is_emptied() {
+            fields.retain(|field| field.0 != "payload");
+            fields.push(("payload", "removed by retention".to_owned()));
+        }
         fields
     }
 }

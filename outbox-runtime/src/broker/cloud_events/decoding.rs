@@ -142,7 +142,9 @@ fn mapped(map: &Map, raw: &RawMessage, now: OffsetDateTime) -> Result<Option<Mes
         Ok(Ok(Some(event))) => storable(message_of(event, raw, now)).map(Some),
         Ok(Ok(None)) => Ok(None),
         Ok(Err(error)) => {
-            let error = error_text::with_causes(&*error);
+            let own_words = error_text::own_words(&*error, |_| false);
+            let body = String::from_utf8_lossy(&raw.body);
+            let error = error_text::cause(&error_text::with_causes(&*error), &own_words, &[&body]);
             Err(format!("the mapping of the foreign topic failed: {error}"))
         }
         Err(_) => Err("the mapping of the foreign topic panicked".to_owned()),

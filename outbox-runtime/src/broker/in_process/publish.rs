@@ -12,6 +12,7 @@ use super::groups::{Obstacle, Recipient, StoredGroups};
 use crate::broker::error::Waiting;
 use crate::broker::{PublishError, Publisher, publish_in_lanes};
 use crate::domain::{Message, MessageId};
+use crate::error::error_text::Reason;
 use crate::lock::lock;
 
 /// How long a call waits for a message that an earlier call has sent. The other messages of the call wait with it.
@@ -97,10 +98,10 @@ impl InProcessBroker {
             Err(Obstacle::Absent(group)) => Err(PublishError::destination_missing(
                 Waiting::AbsentGroup(group),
             )),
-            Err(Obstacle::NoMember(group)) => Err(PublishError::transient(format!(
+            Err(Obstacle::NoMember(group)) => Err(PublishError::transient(Reason(format!(
                 "the group `{group}` of the in-process broker currently has no member for {}",
                 message.metadata.event_type
-            ))),
+            )))),
         }
     }
 
@@ -170,9 +171,9 @@ impl InProcessBroker {
             return Err(
                 match group.is_some_and(|group| group.left_at >= Some(sent_by)) {
                     true => PublishError::transient(Waiting::Pending),
-                    false => {
-                        PublishError::transient("a consumer group did not acknowledge the message")
-                    }
+                    false => PublishError::transient(Reason(
+                        "a consumer group did not acknowledge the message".to_owned(),
+                    )),
                 },
             );
         }
@@ -194,9 +195,9 @@ impl InProcessBroker {
             let last = groups.by_name.get(name).and_then(|one| one.acknowledged_at);
             let since = last.map_or(receipts.first_call, |last| last.max(receipts.first_call));
             if !matches!(receipt, Receipt::Acknowledged) && since.elapsed() >= limit {
-                return PublishError::transient(format!(
+                return PublishError::transient(Reason(format!(
                     "the consumer group `{name}` did not acknowledge within {limit:?}"
-                ));
+                )));
             }
         }
         PublishError::transient(Waiting::Pending)

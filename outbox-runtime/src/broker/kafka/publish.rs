@@ -16,6 +16,7 @@ use super::topology;
 use crate::broker::lanes::{LaneKey, publish_in_lanes};
 use crate::broker::{BrokerOptions, PublishError};
 use crate::domain::Message;
+use crate::error::error_text::Reason;
 
 /// Sends all messages together.
 ///
@@ -235,20 +236,20 @@ async fn send_alone(
             }
             Failure::NoTopic => {
                 let text = topology::missing_text(topic, settings.has_admin());
-                return Err(PublishError::destination_missing(text));
+                return Err(PublishError::destination_missing(Reason(text)));
             }
             Failure::Rejected => {
                 inner.rejected_sizes.insert(topic, size);
-                return Err(PublishError::permanent(format!(
+                return Err(PublishError::permanent(Reason(format!(
                     "{error}, for a message of {size} bytes to {topic}; if it is too large, make it \
                      smaller, or raise `message.max.bytes` here and `max.message.bytes` of the topic"
-                )));
+                ))));
             }
             Failure::Forbidden => {
                 inner.rejected_sizes.insert(topic, 0);
-                return Err(PublishError::transient(format!(
+                return Err(PublishError::transient(Reason(format!(
                     "{error}: the user may not write to {topic}; grant the permission"
-                )));
+                ))));
             }
             Failure::Reconnecting => {}
             Failure::Other => return Err(PublishError::transient(producer.explain(&error))),

@@ -17,6 +17,7 @@ use super::{NatsBroker, names, stream, topology};
 use crate::broker::PublishError;
 use crate::broker::cloud_events::{Binding, encode_with};
 use crate::domain::{Message, Metadata};
+use crate::error::error_text::Reason;
 use crate::lock::lock;
 
 const CONTENT_TYPE: HeaderName = HeaderName::from_static("Content-Type");
@@ -105,16 +106,18 @@ async fn publish_without_limit(
         }
         // The stream exists.
         Err(error) if is_missing(&error) && options.declare => {
-            Err(PublishError::transient(format!(
+            Err(PublishError::transient(Reason(format!(
                 "the stream with the subject {} has no leader, or is unreachable",
                 subject()
-            )))
+            ))))
         }
-        Err(error) if is_missing(&error) => Err(PublishError::destination_missing(format!(
-            "no stream has the subject {}, or it has no leader; create a missing one, or \
+        Err(error) if is_missing(&error) => {
+            Err(PublishError::destination_missing(Reason(format!(
+                "no stream has the subject {}, or it has no leader; create a missing one, or \
              enable BrokerOptions::declare",
-            subject()
-        ))),
+                subject()
+            ))))
+        }
         Err(error) if is_too_large(&error) => Err(PublishError::permanent(error)),
         Err(error) if error.kind() == PublishErrorKind::TimedOut => {
             Err(PublishError::transient(connection.errors.explain(error)))
@@ -138,10 +141,10 @@ pub(super) async fn check_stream(
     let found = Box::pin(stream::find(connection, &own)).await;
     let found = found.map_err(PublishError::transient)?;
     if found.is_some_and(|own| !stream::has_sources(&own.cached_info().config)) {
-        return Err(PublishError::destination_missing(format!(
+        return Err(PublishError::destination_missing(Reason(format!(
             "the stream {confirmed} receives the messages, but consumers read {own}; correct the subjects of \
              the streams, or the server's mappings"
-        )));
+        ))));
     }
     lock(&broker.other_streams).insert(confirmed);
     Ok(())

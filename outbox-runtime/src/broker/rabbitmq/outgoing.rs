@@ -11,6 +11,7 @@ use crate::broker::PublishError;
 use crate::broker::cloud_events::{Binding, encode};
 use crate::clock::Clock;
 use crate::domain::Message;
+use crate::error::error_text::Reason;
 
 /// The delivery mode of messages that are stored on disk.
 const PERSISTENT: u8 = 2;
@@ -41,10 +42,10 @@ impl<'a> OutgoingMessage<'a> {
         let encoded = encoded.map_err(PublishError::permanent)?;
         let (bytes, limit) = (encoded.body.len(), broker.max_message_bytes);
         if bytes > limit {
-            return Err(PublishError::permanent(format!(
+            return Err(PublishError::permanent(Reason(format!(
                 "the message has {bytes} bytes and {limit} are allowed; publish a reference to large \
                  data, or raise max_message_bytes here and max_message_size at RabbitMQ"
-            )));
+            ))));
         }
         let mut header_bytes = 0;
         let mut headers = FieldTable::default();
@@ -80,10 +81,10 @@ impl<'a> OutgoingMessage<'a> {
         if self.header_bytes <= limit {
             return Ok(());
         }
-        Err(PublishError::permanent(format!(
+        Err(PublishError::permanent(Reason(format!(
             "the message's headers have {} bytes and {limit} fit into RabbitMQ's frame_max; shorten \
              them, or publish in structured mode",
             self.header_bytes
-        )))
+        ))))
     }
 }

@@ -10,6 +10,7 @@ use super::outgoing::OutgoingMessage;
 use super::topology::{check_exchange, declare_exchange};
 use crate::broker::PublishError;
 use crate::domain::Message;
+use crate::error::error_text::Reason;
 
 /// Publishes a message and waits for the confirmation of its queues. It must get a channel before
 /// `begun_by`. Then the timeout for the confirmation starts.
@@ -32,9 +33,9 @@ pub(super) async fn publish(
             }
             Ok(())
         }
-        Confirmation::Nack(_) => Err(PublishError::transient(
-            "a queue rejected the message, because it is full or its server failed",
-        )),
+        Confirmation::Nack(_) => Err(PublishError::transient(Reason(
+            "a queue rejected the message, because it is full or its server failed".to_owned(),
+        ))),
         // The channel has publisher confirms.
         Confirmation::NotRequested => Err(Failure::Closed.into()),
         // The server returned the message, because it has no queue for it.
@@ -46,10 +47,10 @@ pub(super) async fn publish(
             let answer = timeout_at(begun_by + limit, answer).await;
             let is_needed = answer.map_err(|_| Failure::NoAnswer(limit))??;
             Err(match is_needed {
-                true => PublishError::destination_missing(format!(
+                true => PublishError::destination_missing(Reason(format!(
                     "the exchange {exchange} has no queue for {event_type}; start the services that \
                      handle it, and all servers of the cluster"
-                )),
+                ))),
                 false => PublishError::NoSubscription,
             })
         }

@@ -21,6 +21,7 @@ use crate::broker::adapter::Host;
 use crate::broker::cloud_events::{Binding, encode};
 use crate::broker::lanes::in_order;
 use crate::domain::Message;
+use crate::error::error_text::Reason;
 
 /// The largest script call, unless a single entry is larger. The server does nothing else while it
 /// runs a script.
@@ -191,9 +192,9 @@ fn refuse_oversized(primary: &Primary, entries: &mut [Entry<'_>]) {
     for entry in entries {
         let bytes = entry.fields.as_ref().map_or(0, size);
         if bytes > limit {
-            entry.fields = Err(PublishError::permanent(format!(
+            entry.fields = Err(PublishError::permanent(Reason(format!(
                 "the message has {bytes} bytes with its attributes and Redis allows {limit}; publish a                  reference to large data, or raise `{setting}`"
-            )));
+            ))));
             // The next connection reads the limit again, which an operator may have raised.
             primary.connection.retire();
         }
@@ -239,10 +240,10 @@ fn fields<'a>(broker: &RedisBroker, message: &'a Message) -> Result<Fields<'a>, 
     fields.push((DATA.to_owned(), encoded.body));
     let (bytes, limit) = (size(&fields), broker.max_message_bytes);
     if bytes > limit {
-        return Err(PublishError::permanent(format!(
+        return Err(PublishError::permanent(Reason(format!(
             "the message has {bytes} bytes with its attributes and {limit} are allowed; publish a \
              reference to large data, or raise RedisBroker::max_message_bytes"
-        )));
+        ))));
     }
     Ok(fields)
 }
@@ -339,11 +340,11 @@ impl Sender<'_> {
             Some(("-", _)) => return Err(PublishError::Withheld),
             Some(("!", error)) => Failure::of_answer(error),
             Some(("?", _)) => {
-                return Err(PublishError::destination_missing(format!(
+                return Err(PublishError::destination_missing(Reason(format!(
                     "stream `{}` is missing; create it with its consumer groups (XGROUP CREATE \
                      <stream> <group> 0 MKSTREAM), or enable BrokerOptions::declare",
                     self.stream
-                )));
+                ))));
             }
             _ => Failure::unexpected(),
         };

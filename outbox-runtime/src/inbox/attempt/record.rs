@@ -7,7 +7,6 @@ use tokio::time::Instant;
 use tracing::{Level, Span, debug};
 
 use super::reserve::Item;
-use crate::error::error_text;
 use crate::inbox::admission::Ticket;
 use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
@@ -106,7 +105,7 @@ impl<'a> Attempt<'a> {
     /// Also removes the payload from the failure's reason.
     pub(super) fn failed(&self, context: &Context, ticket: &Ticket<'_>, failure: &mut Failure) {
         let (item, span, metadata) = (self.item, &self.span, &self.item.message.metadata);
-        failure.reason = error_text::cause(&failure.reason, Some(&item.message.payload));
+        failure.reason = failure.reason_without(&[&item.message.payload]);
         let (reason, consumer, attempt) = (&failure.reason, item.handler.name, item.attempt());
         spans::outcome(span, "failed");
         spans::failed(span, failure.name());
@@ -132,12 +131,11 @@ impl<'a> Attempt<'a> {
 
     /// A message that also fails alone is logged and counted then.
     pub(super) fn rolled_back(all: &[Self], context: &Context, failure: &Failure) {
-        let mut reason = failure.reason.clone();
         for attempt in all {
             spans::outcome(&attempt.span, "rolled_back");
-            reason = error_text::remove_payload(Some(&attempt.item.message.payload), reason);
         }
-        let (reason, messages) = (error_text::cause(&reason, None), all.len());
+        let payloads = Vec::from_iter(all.iter().map(|one| &*one.item.message.payload));
+        let (reason, messages) = (failure.reason_without(&payloads), all.len());
         debug!(
             reason,
             messages, "a batch was rolled back; its messages are handled one by one"

@@ -12,14 +12,14 @@ use tracing::{Instrument, Level, debug, info, warn};
 
 use super::claims::HeldClaim;
 use crate::domain::Message;
-use crate::error::error_text;
+use crate::error::error_text::{Panicked, Reason};
 use crate::fault;
 use crate::handler::{
     Call, CallError, CallRegistration, HandlerError, Lookup, OnUnknown, RequestError, RequestResult,
 };
 use crate::inbox::admission::Ticket;
 use crate::inbox::context::Context;
-use crate::inbox::failure::Failure;
+use crate::inbox::failure::{Failure, without_payload};
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
 use crate::service::LongRun;
@@ -148,7 +148,7 @@ impl PendingCall<'_> {
         if claimed.claimed_at.elapsed() >= limit {
             // The request could outlast the lease.
             let reason = format!("{CLAIMING} took longer than its `timeout` of {limit:?}");
-            return Err(RequestError::Failed(CallError::not_sent(reason)));
+            return Err(RequestError::Failed(CallError::not_sent(Reason(reason))));
         }
         let function = match self.call.on_unknown {
             OnUnknown::Ask(ask) if claimed.was_unknown => ask,
@@ -171,18 +171,18 @@ impl PendingCall<'_> {
             message.metadata.message_id.as_uuid(),
             request,
         );
-        let reason = match timeout(limit, AssertUnwindSafe(request).catch_unwind()).await {
+        let error = match timeout(limit, AssertUnwindSafe(request).catch_unwind()).await {
             Ok(Ok(result)) => return result,
             #[cfg(feature = "testing")]
             Ok(Err(panic)) if panic.is::<fault::SimulatedCrash>() => {
-                fault::SimulatedCrash.to_string()
+                CallError::unknown(fault::SimulatedCrash.to_string())
             }
-            Ok(Err(panic)) => format!("the function panicked: {}", error_text::of_panic(&*panic)),
-            Err(_) => format!(
+            Ok(Err(panic)) => CallError::unknown(Panicked::new("the function", &*panic)),
+            Err(_) => CallError::unknown(Reason(format!(
                 "it timed out after {limit:?}; if it needs more time, increase its `timeout`"
-            ),
+            ))),
         };
-        Err(RequestError::Failed(CallError::unknown(reason)))
+        Err(RequestError::Failed(error))
     }
 }
 
@@ -240,17 +240,17 @@ impl FailedRequest {
                 }
             }
             RequestError::InvalidAnswer(error) => {
-                let cause = error_text::of_error(&*error);
+                let cause = without_payload(&*error, payload);
                 let reason = format!(
                     "the call happened, but its answer can't be stored: {cause}; settle the call"
                 );
-                (true, HandlerError::permanent(reason))
+                (true, HandlerError::permanent(Reason(reason)))
             }
         };
         let mut failure = Failure::of_handler(&error);
         failure.min_delay = min_delay;
         failure.raises_event &= !has_happened;
-        failure.reason = error_text::cause(&failure.reason, Some(payload));
+        failure.reason = failure.reason_without(&[payload]);
         Self {
             failure,
             may_be_sent,

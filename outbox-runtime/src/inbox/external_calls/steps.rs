@@ -26,7 +26,7 @@ use super::handover::Handovers;
 use super::new_calls::NewCalls;
 use super::rate::RateLimits;
 use super::request::{CLAIMING, ClaimedCall, FailedRequest, PendingCall, STORING};
-use crate::error::error_text;
+use crate::error::error_text::{self, Reason};
 use crate::handler::{HandlerError, Lookup, OnUnknown};
 use crate::inbox::admission::{RunGuard, Ticket, Work};
 use crate::inbox::attempt::Attempts;
@@ -92,9 +92,9 @@ impl ExternalCalls {
             Some(call) if taken.answer.is_none() => call,
             // This handler may make the same request in its transaction.
             None if taken.call_id.is_some() => {
-                return Err(Failure::of_handler(&HandlerError::undecodable(
-                    WITHOUT_CALL,
-                )));
+                return Err(Failure::of_handler(&HandlerError::undecodable(Reason(
+                    WITHOUT_CALL.to_owned(),
+                ))));
             }
             _ => return Ok(None),
         };

@@ -6,15 +6,16 @@
 //! With `final_failure`, that transaction also discards the message. Its inbox row makes a redelivery a duplicate in each
 //! release.
 
+use std::error::Error as StdError;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use tracing::Level;
 
 use super::Parking;
 use crate::domain::{AnyEvent, CHAIN_HEADER, Chain, Message, MessageContext};
-use crate::error::error_text;
+use crate::error::error_text::Panicked;
 use crate::handler::FailureEvent;
-use crate::inbox::failure::Failure;
+use crate::inbox::failure::{Failure, without_payload};
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
 use crate::service::WriteTransaction;
@@ -108,7 +109,6 @@ impl Parking {
                     "consumer {} has not raised its failure event {name}",
                     handler.name
                 );
-                let reason = error_text::cause(&reason, Some(&dead.message.payload));
                 let text =
                     format!("{topic}: {reason} (message {id}); resolve the dead letter by hand");
                 context.health.log(Level::ERROR, &topic, text);
@@ -126,7 +126,7 @@ impl Parking {
             "consumer {} has finished a failed message with {event}",
             handler.name
         );
-        let reason = error_text::cause(&dead.failure.reason, Some(&dead.message.payload));
+        let reason = dead.failure.reason_without(&[&dead.message.payload]);
         let text = format!(
             "{topic}: {reason} (message {})",
             dead.message.metadata.message_id
@@ -147,7 +147,9 @@ impl Parking {
             Err(reason) => return Ok(Err(reason)),
         };
         if !handler.registration.has_final_failure() {
-            return self.write_event(transaction, &cause, &*event).await;
+            return self
+                .write_event(transaction, &cause, &*event, &dead.message.payload)
+                .await;
         }
         let (store, key) = (self.context.store(), handler.key(dead.message));
         let Ok(key) = key else {
@@ -163,7 +165,9 @@ impl Parking {
         {
             return Ok(Err("its idempotency key is already in the inbox".to_owned()));
         }
-        let written = self.write_event(transaction, &cause, &*event).await?;
+        let written = self
+            .write_event(transaction, &cause, &*event, &dead.message.payload)
+            .await?;
         if written.is_err() {
             let released = store.release_key(transaction.connection(), reservation.consumer, &key);
             released.await.map_err(Error::database(RECORDING))?;
@@ -203,20 +207,14 @@ impl Parking {
         cause
             .headers
             .insert(CHAIN_HEADER.to_owned(), chain.into_header());
+        let describe = |error: &(dyn StdError + 'static)| without_payload(error, &message.payload);
         let built = catch_unwind(AssertUnwindSafe(|| {
-            let event = event
-                .build(message)
-                .map_err(|error| error_text::of_error(&error))?;
+            let event = event.build(message).map_err(|error| describe(&error))?;
             // Encoding runs code of the user too.
-            EncodedEvent::new(&*event).map_err(|error| error_text::of_error(&error))?;
+            EncodedEvent::new(&*event).map_err(|error| describe(&error))?;
             Ok((event, cause))
         }));
-        built.unwrap_or_else(|panic| {
-            Err(format!(
-                "its function panicked: {}",
-                error_text::of_panic(&*panic)
-            ))
-        })
+        built.unwrap_or_else(|panic| Err(describe(&Panicked::new("its function", &*panic))))
     }
 
     /// Returns the number of new events, or why the event was refused.
@@ -225,6 +223,7 @@ impl Parking {
         transaction: &mut WriteTransaction,
         cause: &MessageContext,
         event: &dyn AnyEvent,
+        payload: &str,
     ) -> Result<Result<u64, String>, Error> {
         let typed = &self.context.typed;
         match typed.write_event(transaction, cause, event).await? {
@@ -232,7 +231,7 @@ impl Parking {
             Err(Error::DuplicateEvent { .. }) => Ok(Ok(0)),
             // After a serialization failure, only a new transaction can succeed.
             Err(error) if error.is_transient() => Err(error),
-            Err(error) => Ok(Err(error_text::of_error(&error))),
+            Err(error) => Ok(Err(without_payload(&error, payload))),
         }
     }
 }

@@ -234,13 +234,14 @@ impl Parking {
     pub(crate) async fn apply_retry_policy(
         &self,
         consumer: &str,
+        message: &Message,
         failure: &Failure,
         taken: Option<&TakenMessage>,
     ) -> ParkedFailure {
         let options = &self.context.options;
         let mut parked = ParkedFailure {
             replay_id: failure.replay_id.clone(),
-            ..ParkedFailure::dead(failure.cause, failure.reason.clone())
+            ..ParkedFailure::dead(failure.cause, failure.reason_without(&[&message.payload]))
         };
         match verdict(options.policy(consumer), options.backoff, failure, taken) {
             Verdict::RetryAfter(delay) => parked.retry_after = Some(delay),
@@ -261,7 +262,7 @@ impl Parking {
     ) -> FailedRetry {
         let (consumer, metadata) = (&lane.consumer, &taken.message.metadata);
         let parked = self
-            .apply_retry_policy(consumer, failure, Some(taken))
+            .apply_retry_policy(consumer, &taken.message, failure, Some(taken))
             .await;
         let policy = self.context.options.policy(consumer);
         FailedRetry {

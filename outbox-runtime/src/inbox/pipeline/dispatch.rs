@@ -272,7 +272,7 @@ impl<'a> Dispatch<'a> {
             let failure = ticket.crashed();
             let parked = attempts
                 .parking
-                .apply_retry_policy(consumer, &failure, None)
+                .apply_retry_policy(consumer, message, &failure, None)
                 .await;
             let to_park = MessageToPark::failed(consumer, None, message, &parked);
             return self
@@ -338,12 +338,12 @@ impl<'a> Dispatch<'a> {
             return Outcome::RepeatAfter(delay);
         }
         let key = handler.key(message).ok();
-        let parked = parking.apply_retry_policy(consumer, &failure, None).await;
+        let parked = parking
+            .apply_retry_policy(consumer, message, &failure, None)
+            .await;
         let to_park = MessageToPark::failed(consumer, key.as_deref(), message, &parked);
         match self.park(to_park, Some(&failure), *earlier).await {
-            Outcome::NotParked(reason) => {
-                Outcome::NotParked(format!("{}; {reason}", failure.reason))
-            }
+            Outcome::NotParked(reason) => Outcome::NotParked(format!("{}; {reason}", parked.cause)),
             outcome => outcome,
         }
     }

@@ -1,4 +1,5 @@
 use std::collections::HashSet;
+use std::slice;
 use std::sync::{Arc, Mutex};
 
 use tracing::{Level, debug, warn};
@@ -84,14 +85,14 @@ impl Recipients {
                 counters.unreadable("");
                 // The reason can contain the payload, and characters that databases reject.
                 let cause = format!("{UNDECODABLE}: {reason}");
-                let cause = error_text::cause(&cause, Some(&message.payload));
+                let cause = error_text::cause(&cause, slice::from_ref(&cause), &[&message.payload]);
                 Some(Recipient::Missing(ParkedFailure::dead(
                     FailureCode::InvalidMessage,
                     cause,
                 )))
             }
             Route::RepublishedWithoutHandler(consumer) => {
-                let (consumer, id) = (error_text::cause(consumer, None), metadata.message_id);
+                let (consumer, id) = (error_text::cause(consumer, &[], &[]), metadata.message_id);
                 let text = format!(
                     "a republished event names a consumer without a handler for it: {consumer}; message {id} is acknowledged"
                 );

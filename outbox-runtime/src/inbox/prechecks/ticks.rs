@@ -63,7 +63,7 @@ impl KeyedMessage<'_> {
         let text = format!(
             "consumer `{}` {action} a tick of the service {}, because its own schedule for {} {remedy}",
             self.handler.name,
-            error_text::cause(&tick.producer, None),
+            error_text::cause(&tick.producer, &[], &[]),
             tick.event_type
         );
         self.warn(context, "foreign ticks", text);

@@ -43,10 +43,12 @@ impl<DB: Backend> Operations for Outbox<DB> {
 
     async fn purge(
         &self,
-        retention: Retention,
+        mut retention: Retention,
         mode: Mode,
         progress: &mut (dyn FnMut(u64) + Send),
     ) -> Result<Removed, PurgeError> {
+        // A purge removes only what its dry run counts.
+        retention.keeps_contents = true;
         let cleaner = Cleaner::new(self.clone(), retention)?;
         Ok(cleaner.part.change(mode, progress).await?)
     }

@@ -96,7 +96,7 @@ impl Parking {
             item.attempts.failing_for,
             context.options.backoff,
         );
-        let payload = item.payload();
+        let own_words = error.own_words();
         let error: &(dyn std::error::Error + 'static) = match error {
             // The broker has not seen this row.
             PublishError::Permanent(reason) if item.content.is_err() => &**reason,
@@ -104,8 +104,9 @@ impl Parking {
             PublishError::Permanent(reason) if reason.is::<CloudEventError>() => &**reason,
             error => error,
         };
-        let cause = error_text::cause(&error_text::with_causes(error), payload);
-        let reason = error_text::of_failure(error, payload);
+        let text = error_text::with_causes(error);
+        let cause = error_text::cause(&text, &own_words, item.payload().as_slice());
+        let reason = error_text::brief(&text, &own_words, item.payload().as_slice());
         self.last_failure = Some(format!("row {} of the outbox: {reason}", item.id));
         let describe = |what| {
             format!(

@@ -16,7 +16,7 @@ use super::lanes::LaneBatch;
 use super::missing_subscriptions::MissingSubscriptions;
 use crate::broker::{IN_RELAY, PublishError, Publisher};
 use crate::domain::Message;
-use crate::error::error_text;
+use crate::error::error_text::{self, Reason};
 use crate::fault::{self, Point};
 use crate::store::stored_texts::INVALID_ROW;
 use crate::telemetry::metrics::{BATCHES, Metrics, PUBLISH_DELAY};
@@ -130,19 +130,21 @@ async fn call_publisher(
             );
             results.truncate(messages.len());
             results.resize_with(messages.len(), || {
-                Err(PublishError::transient(text.clone()))
+                Err(PublishError::transient(Reason(text.clone())))
             });
             return results;
         }
         Some(Err(panic)) => {
-            let message = error_text::of_panic(&*panic);
+            // Each message of the call gets this error, whichever it quotes.
+            let payloads = Vec::from_iter(messages.iter().map(|message| &*message.payload));
+            let message = error_text::cause(error_text::of_panic(&*panic), &[], &payloads);
             format!("the publisher panicked: {message}")
         }
         None => "the publisher timed out".to_owned(),
     };
     messages
         .iter()
-        .map(|_| Err(PublishError::transient(failure.clone())))
+        .map(|_| Err(PublishError::transient(Reason(failure.clone()))))
         .collect()
 }
 
@@ -209,7 +211,7 @@ fn results_by_lane(
                     Some(_) => unreadable.reason.to_string(),
                     None => format!("{}: {}", INVALID_ROW, unreadable.reason),
                 };
-                published.error = Some(PublishError::permanent(text));
+                published.error = Some(PublishError::permanent(Reason(text)));
             }
             published.error.take_if(|error| error.is_pending());
             published.rest.extend(kept);

@@ -264,7 +264,12 @@ impl Publishing {
             let may_be_outage = error.is_transient() && !error.is_group_absent();
             if may_be_outage {
                 let payload = rest.first().and_then(Item::payload);
-                failure = Some(error_text::of_failure(&error, payload));
+                let text = error_text::with_causes(&error);
+                failure = Some(error_text::brief(
+                    &text,
+                    &error.own_words(),
+                    payload.as_slice(),
+                ));
             }
             if rest.first().is_some_and(|first| is_ours(first.epoch)) {
                 let metrics = context.service.metrics();

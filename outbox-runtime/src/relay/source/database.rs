@@ -12,6 +12,7 @@ use tokio::time::Instant;
 
 use crate::broker::{PublishError, Publisher};
 use crate::domain::{Message, Shard};
+use crate::error::error_text::Reason;
 use crate::log_reader::PeriodicTask;
 use crate::relay::context::Context;
 use crate::service::{store_read, store_write};
@@ -39,9 +40,9 @@ impl Publisher for HasStart {
     async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
         let result = |_| match self.0.load(Ordering::Relaxed) {
             true => Ok(()),
-            false => Err(PublishError::transient(
-                "the relay has not switched to `DatabaseBroker` yet",
-            )),
+            false => Err(PublishError::transient(Reason(
+                "the relay has not switched to `DatabaseBroker` yet".to_owned(),
+            ))),
         };
         messages.iter().map(result).collect()
     }

@@ -73,6 +73,7 @@ statements! {
     broker_forget broker_read broker_relays broker_store format_1_causes format_1_leases format_1_migrations format_1_set_causes
     lease_begin lease_end migration_columns migration_blockers migrations_applied partition_add
     partition_acquire partition_release partition_vacant relay_acquire relay_release relay_vacant request_count
+    retention_contents retention_contents_due
     retention_calls retention_count retention_declare retention_declared retention_discarded retention_expire
     retention_inbox retention_journal retention_notes retention_outbox retention_requests retention_sagas
     keys_bound keys_cancelled keys_marks_add keys_marks_read keys_marks_remove keys_rule

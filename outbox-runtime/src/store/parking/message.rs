@@ -192,6 +192,12 @@ impl ParkedMessage {
     pub fn is_invalid(&self) -> bool {
         self.code == Some(FailureCode::InvalidMessage)
     }
+
+    /// Whether it is discarded, and has no payload any more. [Retention](crate::retention::Retention::outbox) removes
+    /// the payload and the errors.
+    pub fn is_emptied(&self) -> bool {
+        self.state == ParkedState::Discarded && self.payload_bytes == 0
+    }
 }
 
 /// All stored data of a parked or discarded message.
@@ -247,7 +253,7 @@ pub struct ParkedContent {
     pub business_key: Option<String>,
     /// The consumer's key for the message, if it could be computed.
     pub idempotency_key: Option<String>,
-    /// The payload as JSON text.
+    /// The payload as JSON text. Empty if retention has removed it from a discarded message.
     pub payload: String,
 }
 
@@ -274,7 +280,7 @@ pub struct FailedAttempt {
     /// When it failed, by the database's clock.
     #[serde(with = "time::serde::rfc3339")]
     pub failed_at: OffsetDateTime,
-    /// The error, in one line of at most 2,000 bytes, without the payload.
+    /// The error, in one line of at most 2,000 bytes, without the texts of the payload.
     pub cause: String,
 }
 

@@ -4,6 +4,9 @@ use std::time::Duration;
 use crate::store::driver::query::Statement;
 use crate::store::{Dialect, KeyPage, KeyRange, Session, SqlResult, Store, TypedStore};
 
+/// What operators read in place of an error of a discarded message.
+const REMOVED_ERROR: &str = "(removed by retention)";
+
 /// A table, or a part of one, from which retention deletes finished rows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RetentionTable {
@@ -111,6 +114,28 @@ impl Store {
             .bind(ceiling)
             .bind(last_id);
         query.one(connection).await
+    }
+
+    /// The next discarded messages after the id `after` that have a payload, and whose event is older than `age`.
+    pub(crate) async fn expired_contents(
+        &self,
+        connection: &mut dyn Session,
+        age: Duration,
+        after: i64,
+        limit: u32,
+    ) -> SqlResult<Vec<i64>> {
+        let query = self.sql.retention_contents_due.bind(age).bind(after);
+        query.bind(limit).all(connection).await
+    }
+
+    /// Removes the payloads and errors of discarded messages.
+    pub(crate) async fn remove_contents(
+        &self,
+        connection: &mut dyn Session,
+        ids: &[i64],
+    ) -> SqlResult<()> {
+        let query = self.sql.retention_contents.bind(ids).bind(REMOVED_ERROR);
+        query.run(connection).await
     }
 
     /// The highest id of a table that no reader of the outbox needs.

@@ -16,6 +16,8 @@ on_each_database!(
     a_discarded_copy_is_skipped_and_another_copy_runs,
     a_discard_lasts_as_long_as_a_key,
     #[ci(all)]
+    a_discard_outlasts_its_payload_and_its_errors,
+    #[ci(all)]
     a_cancellation_outlasts_a_change_of_the_key,
     #[ci(all)]
     a_cancellation_overtakes_no_job_of_a_new_handler,
@@ -185,6 +187,30 @@ async fn a_discard_lasts_as_long_as_a_key<DB: TestDatabase>(fixture: Fixture<DB>
     assert_eq!(clean(1_000_000 * HOUR).await, 0);
     assert_eq!(state(outbox, &job).await, JobState::Failed);
     assert_eq!(clean(Duration::ZERO).await, 1);
+}
+
+async fn a_discard_outlasts_its_payload_and_its_errors<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let _worker = worker(&fixture, &["job.export"], &jobs);
+    let job = enqueue(outbox, "job.export", ("a", 1), Step::Reject).await;
+    fixture.wait_for(DEAD, 1).await;
+    assert_eq!(discard(outbox, ParkedFilter::new()).await, 1);
+    fixture.expire("outbox_parked_message", "occurred_at").await;
+    // The event stays for its redelivery.
+    let events = Keep::for_age(Duration::from_secs(30)).at_least(1);
+    let cleaner = Cleaner::new(outbox.clone(), Retention::new().outbox(events));
+    cleaner.unwrap().clean_once().await.unwrap();
+    let stored =
+        "SELECT payload FROM outbox_parked_message UNION ALL SELECT last_cause FROM inbox_call";
+    assert_eq!(fixture.texts(stored).await, ["", "(removed by retention)"]);
+
+    redeliver(&fixture, 1, "{}").await;
+    let last = enqueue(outbox, "job.export", ("a", 2), Step::Succeed).await;
+    eventually!(state(outbox, &last).await == JobState::Done);
+    assert_eq!(jobs.started(), [1, 2]);
+    let status = outbox.job_statuses([&job]).await.unwrap().remove(0);
+    assert_eq!((status.state, status.attempts), (JobState::Failed, 1));
+    assert_eq!(status.last_error.unwrap(), "(removed by retention)");
 }
 
 async fn a_cancellation_outlasts_a_change_of_the_key<DB: TestDatabase>(fixture: Fixture<DB>) {

@@ -1,6 +1,7 @@
 use std::time::Duration;
 
 use outbox_runtime::dead_letters::{FailedAttempt, ParkedFilter, ParkedState};
+use outbox_runtime::operations::Mode;
 use outbox_runtime::retention::{Cleaner, Keep, Removed, Retention};
 use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
@@ -13,6 +14,8 @@ on_each_database!(
     removed_messages_can_be_archived,
     #[ci(all)]
     inbox_keys_of_parked_messages_stay,
+    #[ci(all)]
+    a_discarded_message_loses_its_payload_and_errors_with_its_event,
 );
 
 fn at_once() -> Keep {
@@ -99,6 +102,56 @@ async fn only_discarded_messages_are_removed_by_age_and_floor<DB: TestDatabase>(
     for archive in ["outbox_discarded_archive", "outbox_operator_note_archive"] {
         assert_eq!(count(&fixture, archive).await, 0);
     }
+}
+
+async fn a_discarded_message_loses_its_payload_and_errors_with_its_event<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let (outbox, day) = (&fixture.outbox, Duration::from_hours(24));
+    let rows = (1..=12).map(|number| Parked {
+        age: if number == 1 { day } else { 31 * day },
+        attempts: 2,
+        ..Parked::inbox(number, "c", &format!("a{number}"), "dead")
+    });
+    fill(&fixture, &Vec::from_iter(rows)).await;
+    let dead_letters = outbox.dead_letters();
+    for id in (1..=11).map(inbox) {
+        dead_letters.discard(id, note()).finish().await.unwrap();
+    }
+    let left = async || {
+        let payloads = count(
+            &fixture,
+            "outbox_parked_message WHERE payload LIKE '%secret%'",
+        )
+        .await;
+        let errors = count(&fixture, "outbox_parked_attempt WHERE cause = 'refused'").await;
+        (payloads, errors)
+    };
+    let month = Retention::for_age(30 * day);
+    for keeping in [
+        Retention::new().inbox(at_once()),
+        Retention::for_age(32 * day),
+        month.clone().dead_letters(Keep::for_age(90 * day)),
+        month.clone().archive(),
+    ] {
+        clean(&fixture, keeping).await;
+    }
+    let operations = outbox.operations();
+    let purge = operations
+        .purge(month.clone(), Mode::Apply(note()), &mut |_| ())
+        .await;
+    purge.unwrap();
+    assert_eq!(left().await, (12, 24));
+
+    // The young message and the dead letter keep theirs.
+    assert_eq!(clean(&fixture, month).await, Removed::default());
+    assert_eq!(left().await, (2, 4));
+    let emptied = dead_letters.show(inbox(2)).await.unwrap().unwrap();
+    assert!(emptied.message.is_emptied());
+    assert_eq!(emptied.message.attempts, 2);
+    assert_eq!(emptied.notes[0].operator, "ada");
+    let requeued = dead_letters.requeue(inbox(2), note()).finish().await;
+    assert_eq!(requeued.unwrap().done, 0);
 }
 
 async fn removed_messages_can_be_archived<DB: TestDatabase>(fixture: Fixture<DB>) {

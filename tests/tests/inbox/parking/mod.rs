@@ -236,10 +236,7 @@ where
             "SELECT cause FROM outbox_parked_attempt UNION ALL SELECT last_cause FROM outbox_parked",
         )
         .await;
-    assert_eq!(
-        causes,
-        ["no room[31m for (payload) at https://***@bank/x"; 2]
-    );
+    assert_eq!(causes, ["no room[31m for (payload) at https://bank"; 2]);
     let health = running.consumer.health();
     let degraded = health.wait_for(|health| !health.is_healthy()).await;
     let degraded = degraded.to_string();

@@ -10,6 +10,7 @@ use super::state::{StateRequirement, States};
 use crate::domain::{
     Content, DecodeError, EventDecoder, KeyScope, Message, Tenants, has_no_values,
 };
+use crate::error::error_text::Reason;
 use crate::store::trace::Trace;
 use crate::store::{Backend, ConsumerList};
 use crate::unit_of_work::UnitOfWork;
@@ -139,10 +140,10 @@ impl HandlerRegistration {
             .schedule()
             .is_some_and(|name| !name.contains('/'));
         if self.needs_tenant && is_declared && tenants.named_in(headers).is_none() {
-            return Err(HandlerError::permanent(self.refusal_of_ticks()));
+            return Err(HandlerError::permanent(Reason(self.refusal_of_ticks())));
         }
         let tenant = tenants.resolve(headers, self.needs_tenant);
-        let tenant = tenant.map_err(HandlerError::permanent)?;
+        let tenant = tenant.map_err(|error| HandlerError::permanent(Reason(error.to_string())))?;
         Ok(tenants.scope(tenant.filter(|_| !self.is_unique_across_tenants)))
     }
 

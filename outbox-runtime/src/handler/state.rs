@@ -4,6 +4,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 
 use super::failure::HandlerError;
+use crate::error::error_text::Reason;
 
 /// Gives a handler, an external call or a method of a saga a clone of an application state.
 ///
@@ -58,10 +59,10 @@ impl States {
             .and_then(|value| value.downcast_ref::<T>())
             .map(|value| State(value.clone()))
             .ok_or_else(|| {
-                HandlerError::permanent(format!(
+                HandlerError::permanent(Reason(format!(
                     "missing state of type {}; set it with `App::state`",
                     type_name::<T>()
-                ))
+                )))
             })
     }
 }

@@ -80,12 +80,14 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     }
     let (outbox, unshared) = (
         &near.outbox(SMALL_POOL.0).await?,
-        &ConsumerOptions::new().batch(1),
+        &ConsumerOptions::new().without_shared_commits(),
     );
     let few = hot.get(..hot.len() / 5).unwrap_or_default();
     let sides = vec![
         side("ours", || rate_with_conflicts(outbox, defaults, few)),
-        side("`batch(1)`", || rate_with_conflicts(outbox, unshared, few)),
+        side("without shared commits", || {
+            rate_with_conflicts(outbox, unshared, few)
+        }),
     ];
     let name = "default options, all messages change one aggregate";
     results.extend(bench.measure(sides).await?.compare(
@@ -94,15 +96,11 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
         &[Goal::AtLeast(0.9)],
     )?);
     // Two batches at a time would have version conflicts.
-    let (outbox, options) = (
-        &near.outbox(4).await?,
-        &ConsumerOptions::new().concurrency(1).batch(100),
-    );
+    let outbox = &near.outbox(4).await?;
+    let options = &ConsumerOptions::new().concurrency(1);
     let sides = vec![
         side("ours", || rate(outbox, GROUPED, options, &hot)),
-        side("a batch without `grouped`", || {
-            rate(outbox, SINGLE, options, &hot)
-        }),
+        side("without `grouped`", || rate(outbox, SINGLE, options, &hot)),
     ];
     let name = "grouped, all messages change one aggregate";
     results.extend(bench.measure(sides).await?.compare(

@@ -26,7 +26,8 @@ use crate::postgres::create_accounts;
 pub(crate) const ACCOUNTS: i64 = 10_000;
 
 pub(super) const CONSUMER: &str = "bench.on-postgres";
-pub(super) const SLICES: &str = "bench.slices";
+pub(super) const GROUPED: &str = "bench.in-batches";
+const SLICES: &str = "bench.slices";
 
 pub(crate) const INSERT: &str =
     "INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type)
@@ -52,6 +53,14 @@ async fn deposit(event: Envelope<Deposited>, uow: &mut UnitOfWork<'_, Postgres>)
         .rows_affected();
     ensure!(updated == 1, "not the next message of its account");
     Ok(())
+}
+
+#[idempotent_handler(consumer = "bench.in-batches", key = "{message_id}", grouped)]
+async fn deposit_grouped(
+    event: Envelope<Deposited>,
+    uow: &mut UnitOfWork<'_, Postgres>,
+) -> Result<()> {
+    deposit(event, uow).await
 }
 
 /// [`UPDATE`] for all messages of a batch.
@@ -91,10 +100,7 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
         let workers = usize::from(concurrency);
         let options = ConsumerOptions::new().concurrency(workers);
         // Enough messages to fill a batch for each worker.
-        let batches = options
-            .clone()
-            .batch(100)
-            .prefetch((workers * 100).max(256));
+        let batches = options.clone().prefetch((workers * 100).max(256));
         let ours = async |consumer, options: &ConsumerOptions| {
             create_accounts(outbox.pool(), 0..ACCOUNTS, 0).await?;
             let first = handle(outbox, consumer, options, messages).await?;
@@ -108,7 +114,7 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
                 by_hand(outbox.pool(), workers, messages, Effect::Update)
             }),
             side("ours", || ours(CONSUMER, &options)),
-            side("ours, in batches", || ours(CONSUMER, &batches)),
+            side("ours, in batches", || ours(GROUPED, &batches)),
             side("ours, with slices", || ours(SLICES, &batches)),
         ];
         let measured = bench.measure(sides).await?;

@@ -56,7 +56,7 @@ impl Setting<'_> {
         // The fastest settings that we found, like those of the others.
         let options = &ConsumerOptions::new()
             .concurrency(3)
-            .batch(1_000)
+            .batch_size(1_000)
             .prefetch(4_000);
         let mut sides = vec![side("ours", || self.ours(SLICES, options, rows))];
         let mut goals = Vec::new();

@@ -47,7 +47,7 @@ const SYNTAX: Syntax = Syntax {
         ("failure_event", failure_event::REMEDY),
         (
             "grouped",
-            "write `grouped` alone, and set the size with `ConsumerOptions::batch`",
+            "write `grouped` alone, and set the size with `ConsumerOptions::batch_size`",
         ),
         (
             "shared_key",

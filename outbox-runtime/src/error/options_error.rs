@@ -10,10 +10,10 @@ use std::ops::RangeInclusive;
 /// ```
 /// use outbox_runtime::inbox::ConsumerOptions;
 ///
-/// let error = ConsumerOptions::new().batch(0).check().unwrap_err();
+/// let error = ConsumerOptions::new().batch_size(0).check().unwrap_err();
 /// assert_eq!(
 ///     error.to_string(),
-///     "invalid consumer options: `batch` must be at least 1, got 0"
+///     "invalid consumer options: `batch_size` must be at least 1, got 0"
 /// );
 /// ```
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

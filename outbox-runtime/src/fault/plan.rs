@@ -84,6 +84,10 @@ impl ServicePlan {
         *lock(&self.plan) = plan;
     }
 
+    pub(crate) fn is_set(&self) -> bool {
+        self.has(|_| true)
+    }
+
     pub(crate) fn delays(&self, stored: &str) -> bool {
         self.has(|plan| plan.delayed.is_some_and(|name| name.stored == stored))
     }

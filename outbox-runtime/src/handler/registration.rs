@@ -171,6 +171,12 @@ impl HandlerRegistration {
     }
 
     /// Whether the attribute has `sequence`.
+    /// Whether its attribute would accept `grouped`.
+    #[cfg(feature = "fault-points")]
+    pub(crate) fn could_be_grouped(&self) -> bool {
+        self.after.is_none() && self.saga_key().is_none() && self.stream_text().is_none()
+    }
+
     /// The template in the `of` of its sequence.
     pub(crate) fn stream_text(&self) -> Option<&'static str> {
         #[cfg(feature = "sequences")]

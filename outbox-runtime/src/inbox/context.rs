@@ -46,6 +46,15 @@ pub(super) struct Context {
 }
 
 impl Context {
+    /// Whether a handler gets its messages in batches.
+    pub(super) fn has_batches(&self, handler: Handler) -> bool {
+        #[cfg(feature = "fault-points")]
+        if self.options.batches_all && handler.registration.could_be_grouped() {
+            return self.options.batch_size != Some(1);
+        }
+        handler.combines_statements() && self.options.batch_size != Some(1)
+    }
+
     pub(super) fn store(&self) -> &dyn Driver {
         &*self.service.store
     }

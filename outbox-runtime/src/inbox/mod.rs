@@ -37,6 +37,7 @@
 //! | `sharing/` | loads and commits for many attempts together |
 //! | `prechecks/` | all checks between a new key and the user's code |
 //! | `admission/` | decides whether a message runs, waits or is parked |
+//! | `plan.rs` | chooses the way of a message: alone, one of the shortcuts, or parked |
 //! | `parking/` | stores a message that can't be handled now, and decides when it is retried |
 //! | `sequence/` | checks whether a message is late, early or expired |
 //! | `incidents/` | notices that the database or the broker has lost something |
@@ -46,7 +47,7 @@
 //! | `combined_step.rs` | lets tasks share a statement |
 //! | `source.rs` | tells the other parts what the kind of broker can do |
 //!
-//! To follow a message, read `pipeline/dispatch.rs` and `attempt/steps.rs`. To find out why one waits, read
+//! To follow a message, read `plan.rs`, `pipeline/dispatch.rs` and `attempt/steps.rs`. To find out why one waits, read
 //! `admission/decision.rs`. Only `typed.rs` and the public entry points know the type of the database.
 //!
 //! Futures are boxed if they are rarely needed or passed to another async function. Otherwise, each level would
@@ -82,6 +83,7 @@ mod parking;
 mod part;
 mod pause_gates;
 mod pipeline;
+mod plan;
 mod prechecks;
 mod retry;
 mod running;

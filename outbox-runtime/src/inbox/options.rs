@@ -52,7 +52,10 @@ const MIN_PREFETCH_BYTES: usize = 1 << 10;
 pub struct ConsumerOptions {
     group: Option<String>,
     concurrency: Option<usize>,
-    pub(super) batch: Option<usize>,
+    pub(super) batch_size: Option<usize>,
+    pub(super) shares_commits: bool,
+    #[cfg(feature = "fault-points")]
+    pub(super) batches_all: bool,
     pub(super) prefetch: usize,
     pub(super) is_prefetch_set: bool,
     pub(super) prefetch_bytes: usize,
@@ -77,7 +80,10 @@ impl ConsumerOptions {
         Self {
             group: None,
             concurrency: None,
-            batch: None,
+            batch_size: None,
+            shares_commits: true,
+            #[cfg(feature = "fault-points")]
+            batches_all: false,
             prefetch: 256,
             is_prefetch_set: false,
             prefetch_bytes: 64 << 20,
@@ -118,32 +124,39 @@ impl ConsumerOptions {
         self
     }
 
-    /// Maximum number of messages that are handled in one transaction. Default: 100 for a handler that is `grouped` or
-    /// takes a slice of envelopes, and not set for others. Minimum: 1.
+    /// Maximum number of messages in one transaction of a handler that is `grouped` or takes a slice of envelopes. It
+    /// changes no other handler. Default: 100. Minimum: 1.
     ///
-    /// Without this option, the others share their commits under a backlog on PostgreSQL. A message has one effect, but its handler can be called again.
-    /// With 1, each message has its own transaction, which stores its key before the call.
+    /// A batch contains messages of one consumer and different aggregates. Under load, it waits up to 50 ms for more. If a
+    /// handler or the commit fails, the whole batch is rolled back, and each message is handled in its own transaction. The
+    /// next batches are smaller for a while.
     ///
-    /// The option applies to all handlers, also to those of single messages. [`prefetch`](Self::prefetch) limits the
-    /// size. With several consumers on PostgreSQL, the running batches share three quarters of it. If one batch can't
-    /// have this size, the consumer logs it at startup.
-    ///
-    /// A batch contains messages of one consumer and different aggregates. Under load, it waits up to 50 ms for more. It saves
-    /// most of the database's work for a message, above all the commit. If a handler or the commit fails, the whole
-    /// batch is rolled back, and each message is handled in its own transaction. The next batches are smaller for a
-    /// while.
-    ///
-    /// Batches have consequences for handlers:
-    /// - A handler can run again because another one of its batch failed. Effects outside of the database, such as
-    ///   a mail, are then repeated.
-    /// - Its locks are held until the batch has committed, and `now()` is the start of the batch.
-    /// - Settings of the transaction (`SET LOCAL`, `SET CONSTRAINTS`, `set_config(.., true)`) also apply to the
-    ///   handlers after it.
-    /// - If it ends the transaction with its own SQL, which is not allowed, it ends it for all of them.
+    /// [`prefetch`](Self::prefetch) limits the size. With several consumers on PostgreSQL, the running batches share three
+    /// quarters of it. If one batch can't have this size, the consumer logs it at startup.
     #[must_use]
-    pub fn batch(mut self, messages: usize) -> Self {
-        self.batch = Some(messages);
+    pub const fn batch_size(mut self, messages: usize) -> Self {
+        self.batch_size = Some(messages);
         self
+    }
+
+    /// Gives each message its own transaction, which stores its key before its handler is called. Handlers that are
+    /// `grouped` or take a slice keep their batches.
+    ///
+    /// Default: under a backlog on PostgreSQL, simple handlers share their commits. A message still has one effect, but two
+    /// instances can call its handler at the same time.
+    #[must_use]
+    pub const fn without_shared_commits(mut self) -> Self {
+        self.shares_commits = false;
+        self
+    }
+
+    /// For our tests: each handler has batches of this size, like a `grouped` one whose calls have left their groups.
+    #[cfg(feature = "fault-points")]
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn batch_all(mut self, messages: usize) -> Self {
+        self.batches_all = true;
+        self.batch_size(messages).without_shared_commits()
     }
 
     /// Maximum number of messages that are received from the broker and not finished. Default: 256. Minimum: 1.
@@ -292,7 +305,7 @@ impl ConsumerOptions {
         let checks = [
             is_empty.then(|| "`group` must not be empty".to_owned()),
             check_min("concurrency", self.concurrency.unwrap_or(1), 1),
-            check_min("batch", self.batch.unwrap_or(1), 1),
+            check_min("batch_size", self.batch_size.unwrap_or(1), 1),
             check_min("prefetch", self.prefetch, 1),
             check_min("prefetch_bytes", self.prefetch_bytes, MIN_PREFETCH_BYTES),
             check_min("poll_interval", self.poll_interval, MIN_TIME),
@@ -375,7 +388,7 @@ mod tests {
         let options = ConsumerOptions::new()
             .group("")
             .concurrency(0)
-            .batch(0)
+            .batch_size(0)
             .prefetch(0)
             .prefetch_bytes(1_023)
             .poll_interval(Duration::ZERO)
@@ -384,7 +397,7 @@ mod tests {
         assert_eq!(
             options.check().unwrap_err().to_string(),
             "invalid consumer options: `group` must not be empty; `concurrency` must be at least 1, got 0; \
-             `batch` must be at least 1, got 0; `prefetch` must be at least 1, got 0; `prefetch_bytes` must be at \
+             `batch_size` must be at least 1, got 0; `prefetch` must be at least 1, got 0; `prefetch_bytes` must be at \
              least 1024, got 1023; `poll_interval` must be at least 1ms, got 0ns; `broker_timeout` must be at \
              least 1ms, got 0ns; `lease` must be between 300ms and 86400s, got 299ms"
         );

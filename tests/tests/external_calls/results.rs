@@ -28,7 +28,7 @@ on_each_database!(
 async fn duplicates_share_a_call_also_in_batches<DB: TestDatabase>(fixture: Fixture<DB>) {
     let provider = Provider::default();
     let app = app(&fixture, &["operator", "without-call"], &provider)
-        .consumer_options(ConsumerOptions::new().batch(10));
+        .consumer_options(ConsumerOptions::new().batch_all(10));
     let app = TestApp::start(app).await.unwrap();
     let gate = provider.gate.write().await;
     let first = wanted(1);

@@ -148,7 +148,7 @@ async fn the_messages_of_a_batch_share_no_headers<DB: TestDatabase>(fixture: Fix
         drop(subscriber.deliver(&message));
     }
     let consumer = Consumer::new(propagating(&fixture), subscriber)
-        .with_options(consumer_options().concurrency(1).batch(30))
+        .with_options(consumer_options().concurrency(1).batch_all(30))
         .select_consumers(|name| name == "headers.follow");
     let running = RunningConsumer::start(consumer);
     running.wait_for_handled(30).await;

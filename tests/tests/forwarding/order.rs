@@ -135,7 +135,7 @@ async fn a_hundred_aggregates_arrive_in_order<DB: BankDb>(
         .broker(broker)
         .state(record.clone())
         .relay_options(quick())
-        .consumer_options(consumer_options().batch(4));
+        .consumer_options(consumer_options().batch_all(4));
     let app = app.start().await.unwrap();
     app.started().await;
     let tenant = |account: i64| format!("tenant-{}", account % 7);

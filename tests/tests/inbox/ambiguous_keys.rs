@@ -115,7 +115,7 @@ fn start<DB: TestDatabase>(
 ) -> (MockSubscriber, Running<DB>) {
     let subscriber = MockSubscriber::new();
     let consumer = consumer(fixture, &subscriber, &Script::default(), name);
-    let running = Running::start(consumer.with_options(options().batch(8)));
+    let running = Running::start(consumer.with_options(options().batch_all(8)));
     (subscriber, running)
 }
 

@@ -173,7 +173,7 @@ async fn serve<DB: TestDatabase>(pool: Pool<DB>) {
         _ => 100,
     });
     let consumer = Consumer::new(Outbox::new("test", pool.clone()), subscriber.clone())
-        .with_options(options().batch(4).retry(policy))
+        .with_options(options().batch_all(4).retry(policy))
         .select_consumers(move |name| name == wanted);
     let outcomes: Vec<_> = exports().map(|one| subscriber.deliver(&one)).collect();
     let finished = async {

@@ -215,7 +215,7 @@ async fn play_all<DB: BankDb>(
     let mut states = States::default();
     states.insert(Drafts(script.clone(), Arc::new(fixture.outbox.clone())));
     let consumer = consumer(fixture, &subscriber, &script, name).with_states(states);
-    let running = Running::start(consumer.with_options(options().concurrency(1).batch(batch)));
+    let running = Running::start(consumer.with_options(options().concurrency(1).batch_all(batch)));
     let deliver =
         |then| subscriber.deliver(&message(&DraftRequested { then }, &format!("{then:?}"), 1));
     // The first message blocks the consumer until it has received the others, so they can be one batch.

@@ -65,7 +65,7 @@ async fn three_consumers_that_hang_do_not_stop_another_one_on_postgres() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
 async fn three_consumers_that_hang_in_batches_do_not_stop_another_one_on_postgres() {
-    a_healthy_consumer_continues(options().batch(8)).await;
+    a_healthy_consumer_continues(options().batch_all(8)).await;
 }
 
 async fn a_healthy_consumer_continues(options: ConsumerOptions) {

@@ -227,7 +227,7 @@ async fn a_consumer_that_hangs_does_not_stop_another_one<DB: TestDatabase>(fixtu
 async fn a_consumer_that_hangs_in_batches_does_not_stop_another_one<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    others_continue(&fixture, options().batch(8)).await;
+    others_continue(&fixture, options().batch_all(8)).await;
 }
 
 async fn others_continue<DB: TestDatabase>(fixture: &Fixture<DB>, options: ConsumerOptions) {
@@ -373,7 +373,7 @@ async fn a_busy_consumer_parks_nothing<DB: TestDatabase>(fixture: Fixture<DB>) {
 }
 
 async fn a_busy_consumer_parks_nothing_in_batches<DB: TestDatabase>(fixture: Fixture<DB>) {
-    nothing_is_parked(&fixture, options().batch(8)).await;
+    nothing_is_parked(&fixture, options().batch_all(8)).await;
 }
 
 async fn nothing_is_parked<DB: TestDatabase>(fixture: &Fixture<DB>, options: ConsumerOptions) {

@@ -83,7 +83,7 @@ where
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
     let batching =
-        consumer(&fixture, &subscriber, &script, &[CREDIT]).with_options(options().batch(8));
+        consumer(&fixture, &subscriber, &script, &[CREDIT]).with_options(options().batch_all(8));
     let running = Running::start(batching);
     let mut none = message(&paid("a", 100), "order-1", 1);
     none.metadata.aggregate = None;

@@ -88,7 +88,7 @@ async fn messages_wait_in_order_while_other_consumers_continue<DB: TestDatabase>
     let start = |batch| {
         let subscriber = MockSubscriber::new();
         let consumer = consumer(&fixture, &subscriber, &script, &[CREDIT, BONUS]);
-        let running = Running::start(consumer.with_options(options().batch(batch)));
+        let running = Running::start(consumer.with_options(options().batch_all(batch)));
         (subscriber, running)
     };
     let deliver = async |subscriber: &MockSubscriber, sequence| {

@@ -168,7 +168,7 @@ impl<DB: TestDatabase> Service<DB> {
 async fn one_decision_drops_the_whole_replay<DB: TestDatabase>(fixture: Fixture<DB>) {
     let service = Service::new(fixture);
     service.handle_and_forget(&[COUNT]).await;
-    let running = service.start(&[COUNT], options().batch(8));
+    let running = service.start(&[COUNT], options().batch_all(8));
     service.deliver(0..3).await;
     assert_eq!(parked(&service.fixture).await, 3);
     assert_eq!(service.incidents().await, [IncidentKind::Replay]);

@@ -155,7 +155,7 @@ async fn another_message_under_a_sequence_key_is_a_dead_letter_until_it_is_reque
 }
 
 async fn a_reused_key_in_a_batch_is_parked_alone<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let options = options().concurrency(1).batch(8);
+    let options = options().concurrency(1).batch_all(8);
     let service = Service::start(&fixture, &[BY_SEQUENCE], options).await;
     let redelivered = refund("b", 1, 1);
     service.deliver(&refund("a", 1, 1)).await;
@@ -361,7 +361,12 @@ async fn another_event_under_a_known_key_is_a_dead_letter_that_delays_nothing<DB
 async fn another_event_is_found_in_a_batch_and_after_a_pause<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let service = Service::start(&fixture, &[BY_ACCOUNT], options().concurrency(1).batch(8)).await;
+    let service = Service::start(
+        &fixture,
+        &[BY_ACCOUNT],
+        options().concurrency(1).batch_all(8),
+    )
+    .await;
     let in_one_batch = async |attempts, cents: [i64; 3]| {
         let gate = Arc::new(Semaphore::new(0));
         service

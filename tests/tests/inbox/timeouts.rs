@@ -62,7 +62,7 @@ where
         .iter()
         .map(|id| subscriber.deliver(&message(&paid(id, 1), id, 1)))
         .collect();
-    let in_batches = options().concurrency(1).batch(12);
+    let in_batches = options().concurrency(1).batch_all(12);
     let consumer = consumer(&fixture, &subscriber, &script, &[IMPATIENT]).with_options(in_batches);
     let running = Running::start(consumer);
     for answer in answers {

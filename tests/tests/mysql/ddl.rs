@@ -67,7 +67,7 @@ async fn start(
     states.insert(Arc::clone(&is_fixed));
     let consumer = Consumer::new(fixture.outbox.clone(), subscriber.clone())
         .with_states(states)
-        .with_options(consumer_options().batch(batch).concurrency(1));
+        .with_options(consumer_options().batch_all(batch).concurrency(1));
     let running = RunningConsumer::start(consumer.select_consumers(|name| name == "import"));
     (fixture, subscriber, running, is_fixed)
 }

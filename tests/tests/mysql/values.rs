@@ -97,7 +97,7 @@ async fn similar_idempotency_keys_and_lanes_stay_different() {
     for batch in [1, 32] {
         let (fixture, subscriber) = (with_latin1().await, MockSubscriber::new());
         let consumer = Consumer::new(fixture.outbox.clone(), subscriber.clone())
-            .with_options(consumer_options().batch(batch));
+            .with_options(consumer_options().batch_all(batch));
         let running = RunningConsumer::start(consumer.select_consumers(|name| name == "names"));
         subscriber
             .deliver(&message(&named("poison"), "A ", 1))

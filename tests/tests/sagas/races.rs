@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use outbox_runtime::saga::{SagaAction, SagaStatus};
-use outbox_test_support::next_rng;
 use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::service::*;
@@ -12,8 +11,6 @@ use crate::shop::*;
 on_each_database!(
     #[mysql]
     two_hundred_replies_at_once_are_all_applied,
-    #[slow]
-    batches_do_not_deadlock,
     #[mysql]
     no_early_message_misses_the_start,
     #[slow]
@@ -45,28 +42,6 @@ async fn two_hundred_replies_at_once_are_all_applied<DB: TestDatabase>(fixture: 
     assert_eq!(status(&fixture, "poll", 1).await, SagaStatus::Completed);
 }
 
-async fn batches_do_not_deadlock<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let [one, other] = [(); 2]
-        .map(|()| Service::start_only(&fixture.outbox, "poll", options().batch(10).concurrency(2)));
-    one.deliver_all((0..10).map(|order| unordered(Opened { order })))
-        .await;
-    let votes = || {
-        (0..150).map(|_| {
-            unordered(Voted {
-                order: next_rng().i64(0..10),
-            })
-        })
-    };
-    tokio::join!(one.deliver_all(votes()), other.deliver_all(votes()));
-    assert_eq!(fixture.events().await, 300);
-    for counts in [one.consumer.counts(), other.consumer.counts()] {
-        assert!(
-            counts.batches > 0 && counts.batches_rolled_back == 0,
-            "{counts:?}"
-        );
-    }
-}
-
 async fn no_early_message_misses_the_start<DB: TestDatabase>(fixture: Fixture<DB>) {
     let [one, other] = [(); 2].map(|()| Service::start(&fixture.outbox));
     for order in 0..100 {
@@ -82,7 +57,7 @@ async fn no_early_message_misses_the_start<DB: TestDatabase>(fixture: Fixture<DB
 async fn a_thousand_payments_one_second_after_the_deadline_are_refunded<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let service = Service::start_only(&fixture.outbox, "order", options().batch(20));
+    let service = Service::start_only(&fixture.outbox, "order", options());
     let orders = 0..1_000;
     service
         .deliver_all(orders.clone().map(|order| unordered(placed(order))))

@@ -22,8 +22,8 @@ use crate::support::*;
 
 on_each_database!(four_entries_survive_a_kill_at_each_step);
 
-/// The variable of [`child_process`]: the consumer, the last number, the size of batches, the file of
-/// acknowledgements, and the URL, each in a line.
+/// The variable of [`child_process`]: the consumer, the last number, the file of acknowledgements, and the
+/// URL, each in a line.
 const PLAN: &str = "OUTBOX_SEQUENCES_PLAN";
 
 /// The consumer that the test starts. It runs until its fault kills it.
@@ -33,7 +33,7 @@ async fn child_process() {
     fault::install_from_env().unwrap();
     let plan = env::var(PLAN).unwrap();
     let plan: Vec<_> = plan.lines().collect();
-    match plan[4] {
+    match plan[3] {
         #[cfg(feature = "mysql")]
         url if url.starts_with("mysql") => {
             let pool = sqlx::MySqlPool::connect_lazy(url).unwrap();
@@ -57,10 +57,9 @@ async fn child_process() {
 }
 
 async fn consume<DB: Backend>(outbox: Outbox<DB>, plan: &[&str]) {
-    let options = without_retries().batch(plan[2].parse().unwrap());
     let (instance, path) = (
-        Instance::start(&outbox, plan[0], options),
-        Path::new(plan[3]),
+        Instance::start(&outbox, plan[0], without_retries()),
+        Path::new(plan[2]),
     );
     let messages = unacknowledged(&Orders::of(plan[1].parse().unwrap()), path);
     let deliveries = messages.iter().map(|(index, message)| {
@@ -86,7 +85,7 @@ fn unacknowledged(orders: &Orders, path: &Path) -> Vec<(usize, Message)> {
         .collect()
 }
 
-/// Each round kills a process at each point, at one of its first `arrivals`. Every other round has batches.
+/// Each round kills a process at each point, at one of its first `arrivals`.
 async fn survives_kills<DB: TestDatabase>(
     fixture: Fixture<DB>,
     consumer: &str,
@@ -96,7 +95,7 @@ async fn survives_kills<DB: TestDatabase>(
 ) {
     let (orders, mut rng) = (Orders::of(last), next_rng());
     let file = tempfile::NamedTempFile::new().unwrap();
-    for batch in [1, 4].into_iter().cycle().take(rounds) {
+    for _ in 0..rounds {
         for point in [
             Point::BeforeHandle,
             Point::BeforeCommit,
@@ -106,7 +105,7 @@ async fn survives_kills<DB: TestDatabase>(
             let (path, url) = (file.path().display(), &fixture.url);
             let status = Command::new(env::current_exe().unwrap())
                 .args(["--ignored", "--exact", "kills::child_process"])
-                .env(PLAN, format!("{consumer}\n{last}\n{batch}\n{path}\n{url}"))
+                .env(PLAN, format!("{consumer}\n{last}\n{path}\n{url}"))
                 .env(
                     fault::VARIABLE,
                     format!("{point}:kill:{}", rng.u64(arrivals / 2..=arrivals)),

@@ -41,7 +41,7 @@ impl Orders {
     /// Each event once. Each call returns the same messages.
     pub fn messages(&self) -> Vec<Message> {
         let mut messages = Vec::new();
-        // Groups of streams take turns, so that batches can form.
+        // Groups of streams take turns, so that several are open at a time.
         for (group, orders) in self.orders.chunks(12).enumerate() {
             for place in 0..self.last as usize {
                 for (index, order) in orders.iter().enumerate() {
@@ -109,14 +109,9 @@ impl Orders {
     }
 }
 
-async fn one_instance<DB: TestDatabase>(
-    fixture: Fixture<DB>,
-    consumer: &str,
-    last: i64,
-    batch: usize,
-) {
+async fn one_instance<DB: TestDatabase>(fixture: Fixture<DB>, consumer: &str, last: i64) {
     let orders = Orders::of(last);
-    let instance = Instance::start(&fixture.outbox, consumer, without_retries().batch(batch));
+    let instance = Instance::start(&fixture.outbox, consumer, without_retries());
     instance.deliver(orders.twice()).await;
     orders.check(&fixture, consumer, true).await;
     let counts = instance.stop().await;
@@ -125,8 +120,7 @@ async fn one_instance<DB: TestDatabase>(
         (counts.handled + counts.late) as usize,
         orders.messages().len()
     );
-    assert_eq!((counts.failed_attempts, counts.batches_rolled_back), (0, 0));
-    assert_eq!(counts.batches > 0, batch > 1);
+    assert_eq!(counts.failed_attempts, 0);
 }
 
 /// Each instance gets half of the events first, and then the others. So they race for each stream.
@@ -156,11 +150,11 @@ async fn two_instances<DB: TestDatabase>(
 }
 
 async fn the_latest_of_four_states_wins<DB: TestDatabase>(fixture: Fixture<DB>) {
-    one_instance(fixture, "board", 4, 8).await;
+    one_instance(fixture, "board", 4).await;
 }
 
 async fn four_entries_are_applied_in_order<DB: TestDatabase>(fixture: Fixture<DB>) {
-    two_instances(fixture, "ledger", 4, without_retries().batch(8)).await;
+    two_instances(fixture, "ledger", 4, without_retries()).await;
 }
 
 mod slow {
@@ -168,36 +162,26 @@ mod slow {
 
     on_each_database!(
         states_of_720_orders,
-        states_of_720_orders_in_batches,
         states_of_720_orders_with_two_instances,
         entries_of_720_orders,
-        entries_of_720_orders_in_batches,
         entries_of_720_orders_with_two_instances,
         entries_of_720_orders_with_two_instances_and_dead_letters,
     );
 
     async fn states_of_720_orders<DB: TestDatabase>(fixture: Fixture<DB>) {
-        one_instance(fixture, "board", 6, 1).await;
-    }
-
-    async fn states_of_720_orders_in_batches<DB: TestDatabase>(fixture: Fixture<DB>) {
-        one_instance(fixture, "board", 6, 16).await;
+        one_instance(fixture, "board", 6).await;
     }
 
     async fn states_of_720_orders_with_two_instances<DB: TestDatabase>(fixture: Fixture<DB>) {
-        two_instances(fixture, "board", 6, without_retries().batch(16)).await;
+        two_instances(fixture, "board", 6, without_retries()).await;
     }
 
     async fn entries_of_720_orders<DB: TestDatabase>(fixture: Fixture<DB>) {
-        one_instance(fixture, "ledger", 6, 1).await;
-    }
-
-    async fn entries_of_720_orders_in_batches<DB: TestDatabase>(fixture: Fixture<DB>) {
-        one_instance(fixture, "ledger", 6, 16).await;
+        one_instance(fixture, "ledger", 6).await;
     }
 
     async fn entries_of_720_orders_with_two_instances<DB: TestDatabase>(fixture: Fixture<DB>) {
-        two_instances(fixture, "ledger", 6, without_retries().batch(16)).await;
+        two_instances(fixture, "ledger", 6, without_retries()).await;
     }
 
     /// The last retries of early messages race with their predecessors.

@@ -74,7 +74,11 @@ impl Shop<Postgres> {
 async fn random_shared_commits_equal_single_transactions() {
     let (fixture, reference) = (database().await, database().await);
     let shared = Shop::ordinary(&fixture.outbox, consumer_options().concurrency(6)).await;
-    let single = Shop::ordinary(&reference.outbox, consumer_options().batch(1)).await;
+    let single = Shop::ordinary(
+        &reference.outbox,
+        consumer_options().without_shared_commits(),
+    )
+    .await;
     let (mut rng, mut sequence) = (rng(), 0);
     let usual = [Count(1), Count(2), Note, Read, Schedule, Receipt];
     let rare = [CountLocked, AddLine, Remove, Connection];
@@ -123,7 +127,7 @@ async fn only_settings_that_allow_it_share_a_commit() {
         (&on_partition, sharing(), 10, 4),
         (isolation, sharing(), 10, 4),
         ("SELECT 1", consumer_options(), 10, 4),
-        ("SELECT 1", sharing().batch(1), 10, 4),
+        ("SELECT 1", sharing().without_shared_commits(), 10, 4),
         ("SELECT 1", sharing().concurrency(4), 6, 4),
     ] {
         let fixture = database().await;

@@ -213,7 +213,7 @@ impl<DB: ShopDb> Shop<DB> {
     pub fn start(outbox: &Outbox<DB>) -> Self {
         let options = consumer_options()
             .concurrency(1)
-            .batch(1_000)
+            .batch_size(1_000)
             .prefetch(1_000);
         let is_grouped = |name: &str| {
             name == "play" || DB::NAME == "PostgreSQL" && !["shared", "idle"].contains(&name)

@@ -76,10 +76,10 @@ async fn the_start_names_the_setting_that_ends_shared_commits() {
             "handlers share their commits under a backlog",
         ),
         (
-            options().batch(32),
+            options().without_shared_commits(),
             10,
             "INFO",
-            "the option `batch(32)` is set",
+            "the option `without_shared_commits` is set",
         ),
         (
             options().concurrency(1),

@@ -68,7 +68,7 @@ async fn total(events: &[Envelope<Delivered>], uow: &mut Uow<'_>) -> Result<(), 
 
 fn app(outbox: &Outbox<Postgres>) -> App<Postgres> {
     app_without_tables(outbox, "stock.")
-        .consumer_options(ConsumerOptions::new().concurrency(1).batch(50))
+        .consumer_options(ConsumerOptions::new().concurrency(1).batch_all(50))
 }
 
 /// Each tenant gets 40 deliveries, to the stocks with these ids.

@@ -78,10 +78,10 @@ async fn each_refund_is_credited_once() -> TestResult {
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn each_top_up_is_credited_once_with_batches() -> TestResult {
+async fn each_top_up_is_credited_once() -> TestResult {
     let outbox = outbox().await?;
     // ANCHOR: batch
-    let options = ConsumerOptions::default().batch(50).concurrency(4);
+    let options = ConsumerOptions::default().batch_size(50).concurrency(4);
     let app = App::new(outbox.clone()).consumer_options(options);
     // ANCHOR_END: batch
     let app = TestApp::start(app.select_consumers(|name| name == "wallets.top-up")).await?;

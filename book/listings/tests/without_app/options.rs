@@ -102,7 +102,7 @@ fn check_defaults(section: &str, defaults: &impl Debug) {
     }
 }
 
-/// `error` names invalid options: "`batch` must be at least 1, got 0; ..".
+/// `error` names invalid options: "`batch_size` must be at least 1, got 0; ..".
 fn check_ranges(section: &str, error: &str) {
     let rows = rows(section);
     for row in &rows {
@@ -147,7 +147,7 @@ fn the_page_has_the_ranges_of_the_code() {
     check_ranges("RelayOptions", &relay.check().unwrap_err().to_string());
     let consumer = ConsumerOptions::new()
         .concurrency(0)
-        .batch(0)
+        .batch_size(0)
         .prefetch(0)
         .prefetch_bytes(0)
         .poll_interval(Duration::ZERO)

@@ -78,7 +78,7 @@ pub(crate) const HANDLER: Hints = &[
     ("version", "write a range: `versions = 1..=2`"),
     (
         "batch batched batch_size group_size max_batch size",
-        "write `grouped` or take `events: &[Envelope<OrderPaid>]`, and set the size with `ConsumerOptions::batch`",
+        "write `grouped` or take `events: &[Envelope<OrderPaid>]`, and set the size with `ConsumerOptions::batch_size`",
     ),
     (
         "name queue endpoint processing_group",

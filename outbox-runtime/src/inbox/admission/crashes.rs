@@ -76,26 +76,18 @@ pub(crate) struct RunGuard {
 }
 
 impl RunGuard {
-    fn runs(&self) -> i32 {
-        self.suspect.as_ref().map_or(0, |suspect| suspect.0.runs)
-    }
-
-    /// Whether the message must become a dead letter without an attempt.
-    pub(super) fn is_crashing(&self) -> bool {
-        self.runs() > MAX_RUNS
-    }
-}
-
-/// The failure of a message that crashes the process.
-pub(super) fn crashed(guard: Option<&RunGuard>) -> Failure {
-    Failure {
-        cause: FailureCode::Crash,
-        // Building the event can crash too, so it is tried once.
-        raises_event: guard.is_some_and(|guard| guard.runs() == MAX_RUNS + 1),
-        ..Failure::refused(format!(
-            "the process crashed again and again, the last {MAX_RUNS} times while this message was the only suspect; \
-             look for an abort, a stack overflow, a lack of memory or a kill, and then requeue or discard the message"
-        ))
+    /// The failure of a message that must become a dead letter without an attempt.
+    pub(super) fn crash(&self) -> Option<Failure> {
+        let runs = self.suspect.as_ref()?.0.runs;
+        (runs > MAX_RUNS).then(|| Failure {
+            cause: FailureCode::Crash,
+            // Building the event can crash too, so it is tried once.
+            raises_event: runs == MAX_RUNS + 1,
+            ..Failure::refused(format!(
+                "the process crashed again and again, the last {MAX_RUNS} times while this message was the only suspect; \
+                 look for an abort, a stack overflow, a lack of memory or a kill, and then requeue or discard the message"
+            ))
+        })
     }
 }
 
@@ -117,8 +109,8 @@ impl CrashWatch {
         count_down(&self.attempts);
     }
 
-    /// Whether all attempts are watched. Batches are off then.
-    pub(crate) fn is_watching(&self) -> bool {
+    /// Whether all attempts are watched.
+    fn is_watching(&self) -> bool {
         let saw_crash = &self.context.service.saw_crash;
         if saw_crash.load(Ordering::Relaxed) {
             self.attempts.store(WATCHED_ATTEMPTS, Ordering::Relaxed);
@@ -127,7 +119,7 @@ impl CrashWatch {
         self.attempts.load(Ordering::Relaxed) > 0 || self.watches_first_requests()
     }
 
-    /// Whether the attempts with a message are watched, so that it must not share a batch or a commit.
+    /// Whether the attempts with a message are watched, so that it takes no shortcut.
     pub(crate) fn watches(&self, id: MessageId) -> bool {
         self.is_watching() || self.is_deferred(id)
     }

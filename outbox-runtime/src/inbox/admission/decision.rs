@@ -10,7 +10,7 @@
 //! | in memory | an earlier message of its aggregate | `pipeline/lanes.rs` |
 //! | in memory | a suspect that runs alone after a crash, for some seconds | `admission/suspects.rs` |
 //! | in memory | a quick handler of its event, before its external call | `pipeline/dispatch/order.rs` |
-//! | in memory | a slot of its external call, and its request | `external_calls/way.rs` |
+//! | in memory | a slot of its external call, and its request | `plan.rs`, `external_calls/direct.rs` |
 //! | in memory | the stored answer of the call whose slot it has, for up to a second | `external_calls/handover.rs` |
 //! | in memory | the check of its key, or a commit that it shares | `sharing/` |
 //! | parked | an earlier parked message of its aggregate | `attempt/steps.rs` |
@@ -28,14 +28,8 @@ pub(crate) enum Work {
     Ordinary,
     /// The same for the parked message that tests whether an open circuit can close.
     Probe,
-    /// A delivered message for which this program has no handler.
-    WithoutHandler,
-    /// A delivered message that the broker may drop after another crash.
-    NearDeliveryLimit,
-    /// A delivered message whose handler needs the answer to an external call, which it has not got directly.
-    BeforeCall,
-    /// A delivered message of a consumer whose backlog at the broker would delay the others.
-    InBacklog,
+    /// A delivered message that is parked without an attempt, because of its plan or a missing handler.
+    Parking(ParkReason),
 }
 
 /// The state of the consumer, and what the work already has. [`Wait`] and [`ParkReason`] describe the fields.
@@ -72,11 +66,12 @@ pub(super) enum Wait {
 /// The first rule that matches applies.
 pub(super) const fn decide(work: Work, state: State) -> Decision {
     let decision = match work {
-        Work::WithoutHandler => Decision::Park(ParkReason::NoHandler),
-        Work::NearDeliveryLimit => Decision::Park(ParkReason::DeliveryLimit),
+        // The delay exists so that these are parked first.
+        Work::Parking(reason @ (ParkReason::NoHandler | ParkReason::DeliveryLimit)) => {
+            Decision::Park(reason)
+        }
         _ if state.is_delayed => return Decision::Wait(Wait::Delay),
-        Work::BeforeCall => Decision::Park(ParkReason::NeedsCall),
-        Work::InBacklog => Decision::Park(ParkReason::Backlog),
+        Work::Parking(reason) => Decision::Park(reason),
         _ if state.is_paused => Decision::Park(ParkReason::Paused),
         Work::Ordinary if state.is_circuit_open => Decision::Park(ParkReason::CircuitOpen),
         _ if state.is_out_of_permits => Decision::Park(ParkReason::Stalled),

@@ -13,6 +13,7 @@ mod suspects;
 mod tests;
 
 use std::collections::BTreeMap;
+use std::ops::{Deref, DerefMut};
 use std::pin::pin;
 use std::sync::Arc;
 
@@ -21,7 +22,7 @@ use tokio::time::{sleep_until, timeout};
 use tracing::debug;
 
 pub(crate) use self::circuits::{Call, Candidate, Search};
-use self::crashes::{CrashWatch, crashed};
+use self::crashes::CrashWatch;
 pub(crate) use self::crashes::{DEFERRAL, RunGuard};
 pub(crate) use self::decision::Work;
 use self::decision::{Decision, State, Wait, decide};
@@ -51,9 +52,26 @@ pub(crate) struct Ticket<'a> {
     pass: Option<Pass<'a>>,
     /// Why it was not admitted.
     pub(crate) park_reason: Option<ParkReason>,
-    /// The holder sets it before it runs code of the user.
-    pub(crate) guard: Option<RunGuard>,
+    guard: Option<RunGuard>,
     permit: Option<Permit>,
+}
+
+/// A ticket that has its crash guard. Only [`Ticket::start`] creates it, and each call of a handler or a request needs it.
+/// So no way can run the user's code beside a suspect, or without counting its crash.
+pub(crate) struct Running<'t, 'a>(&'t mut Ticket<'a>);
+
+impl<'a> Deref for Running<'_, 'a> {
+    type Target = Ticket<'a>;
+
+    fn deref(&self) -> &Ticket<'a> {
+        self.0
+    }
+}
+
+impl DerefMut for Running<'_, '_> {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        self.0
+    }
 }
 
 impl Admission {
@@ -213,19 +231,31 @@ impl Admission {
     }
 }
 
-impl Ticket<'_> {
+impl<'a> Ticket<'a> {
     pub(crate) const fn may_run(&self) -> bool {
         self.pass.is_some()
     }
 
-    /// Whether the message must become a dead letter without an attempt.
-    pub(crate) fn is_crashing(&self) -> bool {
-        self.guard.as_ref().is_some_and(RunGuard::is_crashing)
+    /// Keeps the guard until the ticket ends. Fails if the message has crashed the process too often, and must become a dead
+    /// letter without an attempt.
+    pub(crate) fn start(&mut self, guard: RunGuard) -> Result<Running<'_, 'a>, Failure> {
+        match self.guard.insert(guard).crash() {
+            Some(failure) => Err(failure),
+            None => Ok(Running(self)),
+        }
     }
 
-    /// The failure of a message that [is crashing](Self::is_crashing).
-    pub(crate) fn crashed(&self) -> Failure {
-        crashed(self.guard.as_ref())
+    /// Starts a batch, whose messages are not watched.
+    pub(crate) async fn start_unwatched(&mut self) -> Running<'_, 'a> {
+        self.guard = Some(self.admission.crashes.begin_unwatched().await);
+        Running(self)
+    }
+
+    /// Whether its attempt has a row that would show a crash.
+    pub(crate) fn is_watched(&self) -> bool {
+        self.guard
+            .as_ref()
+            .is_some_and(|guard| guard.watched.is_some())
     }
 
     /// Records that one of several handlers has ended.

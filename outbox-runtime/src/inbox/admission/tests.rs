@@ -8,10 +8,12 @@ use crate::fault::Timers;
 use crate::handler::HandlerError;
 use crate::inbox::failure::Failure;
 use crate::policy::backoff::Backoff;
+use crate::store::ParkReason;
 
 #[test]
 fn the_rules_hold_in_each_state() {
-    use Work::{BeforeCall, InBacklog, NearDeliveryLimit, Ordinary, Probe, WithoutHandler};
+    use Work::{Ordinary, Parking, Probe};
+    let near_limit = Parking(ParkReason::DeliveryLimit);
     for bits in 0..128 {
         let bit = |n: u8| bits >> n & 1 == 1;
         let state = State {
@@ -27,10 +29,9 @@ fn the_rules_hold_in_each_state() {
         for work in [
             Ordinary,
             Probe,
-            WithoutHandler,
-            NearDeliveryLimit,
-            BeforeCall,
-            InBacklog,
+            near_limit,
+            Parking(ParkReason::NoHandler),
+            Parking(ParkReason::NeedsCall),
         ] {
             let passes =
                 !is_stopped && (work == Probe || work == Ordinary && !state.is_circuit_open);
@@ -43,7 +44,7 @@ fn the_rules_hold_in_each_state() {
                 Decision::Wait(Wait::Permit) => {
                     !state.has_permit && (state.has_slot || !passes || state.is_stalled)
                 }
-                Decision::Wait(Wait::Delay) => state.is_delayed && work != NearDeliveryLimit,
+                Decision::Wait(Wait::Delay) => state.is_delayed && work != near_limit,
             };
             assert!(is_right, "{work:?} {state:?}");
         }

@@ -1,4 +1,4 @@
-//! Which messages are in one transaction, whether they are delivered or parked.
+//! The size of the batches of each consumer, whether its messages are delivered or parked.
 //!
 //! If anything in a batch fails, all of it is rolled back, and each message is handled alone. So parked messages,
 //! counters and retries are the same as without batches. `pipeline/batch_queue.rs` decides when a batch starts.
@@ -8,8 +8,6 @@ use std::sync::{Arc, Mutex, OnceLock};
 
 use tracing::{info, warn};
 
-use super::reserve::Item;
-use crate::domain::Message;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
 use crate::inbox::limits::{AllSlots, BatchBudget};
@@ -28,7 +26,6 @@ pub(crate) struct Batching {
     pub(crate) budget: BatchBudget,
     /// The consumers whose handlers have left their groups.
     pauses: Mutex<BTreeMap<&'static str, GroupPause>>,
-    option: Option<usize>,
     /// The consumers with batches.
     sizes: BTreeMap<&'static str, Mutex<BatchSize>>,
     batch_locks: BTreeMap<&'static str, Arc<OnceLock<&'static str>>>,
@@ -55,48 +52,30 @@ struct BatchSize {
 impl Batching {
     pub(super) fn new(context: &Context, slots: &AllSlots) -> Self {
         let options = &context.options;
-        let wanted = options.batch.unwrap_or(DEFAULT_SIZE);
+        let wanted = options.batch_size.unwrap_or(DEFAULT_SIZE);
         let budget = BatchBudget::new(options.prefetch, slots.hanging_batches());
         let size = wanted.min(budget.largest());
-        let mut batching = Self {
-            budget,
-            pauses: Mutex::default(),
-            option: options.batch,
-            sizes: BTreeMap::new(),
-            batch_locks: BTreeMap::new(),
-        };
         let handlers = context
             .handlers
             .all()
-            .filter(|&one| batching.applies_to(one));
-        let sizes =
-            handlers.map(|one| (one.registration.consumer, Mutex::new(BatchSize::new(size))));
-        batching.sizes = sizes.collect();
-        batching.batch_locks = batching
-            .consumers()
-            .map(|name| (name, Arc::default()))
-            .collect();
-        if !batching.sizes.is_empty() {
+            .filter(|&one| context.has_batches(one));
+        let consumers = Vec::from_iter(handlers.map(|one| one.registration.consumer));
+        if !consumers.is_empty() {
             report_size(options, wanted, size);
         }
-        batching
+        let consumers = || consumers.iter().copied();
+        Self {
+            budget,
+            pauses: Mutex::default(),
+            sizes: consumers()
+                .map(|name| (name, Mutex::new(BatchSize::new(size))))
+                .collect(),
+            batch_locks: consumers().map(|name| (name, Arc::default())).collect(),
+        }
     }
 
     pub(crate) fn consumers(&self) -> impl Iterator<Item = &'static str> {
         self.sizes.keys().copied()
-    }
-
-    pub(crate) fn applies_to(&self, handler: Handler) -> bool {
-        let is_wanted = self
-            .option
-            .map_or(handler.combines_statements(), |size| size > 1);
-        is_wanted && handler.registration.after.is_none()
-    }
-
-    /// The idempotency key of a message that can be in a batch. No two messages of a batch may have the same.
-    pub(crate) fn key(&self, handler: Handler, message: &Message) -> Option<String> {
-        let key = self.applies_to(handler).then(|| handler.key(message))?.ok();
-        key.filter(|key| handler.registration.key_without_id(key).is_none())
     }
 
     /// The maximum size of the next batch.
@@ -154,17 +133,6 @@ impl Batching {
     }
 }
 
-/// Sorts a batch, so that all batches lock sagas and streams in the same order, and don't deadlock.
-pub(super) fn sort(context: &Context, consumer: &str, items: &mut [Item<'_>]) {
-    if context.handlers.sagas().any(|saga| saga == consumer) {
-        // The keys begin with the saga's id.
-        items.sort_unstable_by_key(|item| item.key);
-    }
-    #[cfg(feature = "sequences")]
-    items
-        .sort_by_cached_key(|item| crate::inbox::sequence::batch_order(item.handler, item.message));
-}
-
 /// Logs if `prefetch` limits the size of batches. It is a warning if the user has set the size.
 fn report_size(options: &ConsumerOptions, wanted: usize, size: usize) {
     if size >= wanted {
@@ -174,7 +142,7 @@ fn report_size(options: &ConsumerOptions, wanted: usize, size: usize) {
         "`prefetch` is {}, which limits a batch to {size} messages instead of {wanted}; raise `prefetch`",
         options.prefetch
     );
-    match options.batch {
+    match options.batch_size {
         Some(_) => warn!("{text}"),
         None => info!("{text}"),
     }

@@ -8,13 +8,14 @@
 //!
 //! On a busy instance, `shared.rs` calls first, and reserves the key with a commit that other messages share.
 //!
-//! `batching.rs` decides which messages are in one attempt, and `calls.rs` which are in one call. `loops.rs` finds
-//! handlers that trigger themselves. `early_commit.rs` repairs an attempt whose handler has committed its inbox row.
+//! `facts.rs` collects what `inbox/plan.rs` needs. `batching.rs` sizes the batches, and `calls.rs` divides one into
+//! calls. `loops.rs` finds handlers that trigger themselves. `early_commit.rs` repairs an attempt whose handler has committed its inbox row.
 
 mod batching;
 mod call;
 mod calls;
 mod early_commit;
+mod facts;
 mod loops;
 mod record;
 mod reserve;

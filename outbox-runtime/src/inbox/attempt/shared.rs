@@ -15,7 +15,7 @@ use super::record::Attempt;
 use super::reserve::Item;
 use super::steps::{Attempts, End};
 use crate::fault::Point;
-use crate::inbox::admission::{Ticket, Work};
+use crate::inbox::admission::{Running, Ticket, Work};
 use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
@@ -53,12 +53,13 @@ impl Attempts {
     /// Like [`run`](Self::run). Returns `false` if nothing is stored, and the message must be admitted again.
     pub(crate) async fn run_shared<'a>(
         &'a self,
-        ticket: &mut Ticket<'a>,
+        ticket: &mut Running<'_, 'a>,
         item: &Item<'_>,
         checked: Checked<'_>,
     ) -> Result<bool, Failure> {
         let mut attempt = Attempt::begin(item, false, Instant::now());
-        let (sharing, mut outcome) = (checked.sharing, Outcome::Refused);
+        let sharing = checked.sharing;
+        let mut outcome = Outcome::Refused;
         let steps = Box::pin(self.shared_steps(ticket, item, checked, &mut outcome));
         let result = self.guarded(steps, attempt.span.clone()).await;
         let is_in_doubt = outcome == Outcome::Unknown;

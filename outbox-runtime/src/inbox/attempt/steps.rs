@@ -13,14 +13,14 @@ use futures_util::FutureExt;
 use tokio::time::Instant;
 use tracing::{Instrument, Span};
 
-use super::batching::{Batching, sort};
+use super::batching::Batching;
 use super::call::{Called, HandlerCaller};
 use super::calls::Calls;
 use super::early_commit::OpenReservations;
 use super::record::Attempt;
 use super::reserve::{Item, Row, reserve};
 use crate::domain::Message;
-use crate::inbox::admission::{Admission, Ticket};
+use crate::inbox::admission::{Admission, Running, Ticket};
 use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
@@ -82,15 +82,11 @@ impl Attempts {
     /// `taken_in` is the transaction that has taken them, if they were parked.
     pub(crate) async fn run(
         &self,
-        ticket: &Ticket<'_>,
-        items: &mut [Item<'_>],
+        ticket: &Running<'_, '_>,
+        items: &[Item<'_>],
         taken_in: Option<WriteTransaction>,
     ) -> Result<(), Failure> {
-        let (context, start) = (&*self.context, Instant::now());
-        if let Some(consumer) = items.get(1).map(|item| item.handler.registration.consumer) {
-            sort(context, consumer, items);
-        }
-        let items = &*items;
+        let start = Instant::now();
         let mut attempts: Vec<_> = items
             .iter()
             .map(|item| Attempt::begin(item, items.len() > 1, start))
@@ -99,7 +95,8 @@ impl Attempts {
             [only] => only.span.clone(),
             _ => Span::none(),
         };
-        let (mut open, progress) = (OpenReservations::default(), CommitProgress::default());
+        let mut open = OpenReservations::default();
+        let progress = CommitProgress::default();
         let steps =
             Box::pin(self.steps(ticket, items, &mut attempts, taken_in, &mut open, &progress));
         let mut result = self.guarded(steps, span).await;
@@ -241,7 +238,8 @@ impl Attempts {
         attempts: &'a mut [Attempt<'b>],
         open: &mut OpenReservations,
     ) -> Result<Calls<'a, 'b>, Failure> {
-        let (context, mut calls) = (&*self.context, Calls::new(&self.batching));
+        let context = &*self.context;
+        let mut calls = Calls::new(&self.batching);
         let new = rows.iter().filter(|row| row.is_new());
         let new = Vec::from_iter(new.map(|row| match row.item.parked {
             Some((lane, taken)) => row.keyed().taken_from(lane, taken),

@@ -1,4 +1,4 @@
-//! Makes the first request of a delivered message without parking it. `way.rs` decides whether a message may do that.
+//! Makes the first request of a delivered message without parking it. `inbox/plan.rs` decides whether a message may do that.
 //!
 //! While the request runs, the message is not acknowledged, so the later events of its aggregate wait, even for other consumers.
 //! A provider can hang for minutes. So the message is parked in the middle of its request as soon as another one waits behind
@@ -18,15 +18,15 @@ use tracing::debug;
 
 use super::request::{ClaimedCall, PendingCall};
 use super::steps::ExternalCalls;
-use super::way::{Facts, NO_SLOT, NOT_NEW, Slot, Way, choose};
 use crate::broker::audience::Audience;
-use crate::domain::{Message, Metadata};
+use crate::domain::Message;
 use crate::error::error_text;
 use crate::fault::Point;
 use crate::handler::CallRegistration;
 use crate::inbox::admission::{Ticket, Work};
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
+use crate::inbox::plan::{CallStep, NO_SLOT, NOT_NEW, Slot, Way, plan};
 use crate::service::fault_point;
 use crate::store::{DueLane, Error, MessageToPark, ParkReason, ParkResult, TakenMessage};
 use crate::telemetry::metrics::CALL_MESSAGES;
@@ -98,31 +98,8 @@ impl DirectLimits {
 }
 
 impl ExternalCalls {
-    /// Whether a message can be direct if it gets a slot in time. Otherwise, it is counted as parked.
-    pub(crate) fn may_be_direct(&self, handler: Handler, metadata: &Metadata) -> bool {
-        let Some(call) = handler.registration.after else {
-            return false;
-        };
-        let Way::Parked(reason) = choose(self.facts(handler, call, metadata)) else {
-            return true;
-        };
-        self.count(call, reason);
-        false
-    }
-
-    fn facts(&self, handler: Handler, call: &CallRegistration, metadata: &Metadata) -> Facts {
-        let (context, attempts) = (&self.context, &self.attempts);
-        Facts {
-            can_claim_directly: context.service.database.has_atomic_operations
-                && !context.options.has_test_broker,
-            has_rate_limit: call.spacing.is_some(),
-            needs_precheck: attempts.prechecks.are_needed(handler, metadata),
-            is_watching: attempts.admission.crashes.is_watching(),
-            slot: Slot::Unasked,
-        }
-    }
-
-    fn count(&self, call: &CallRegistration, way: &str) {
+    /// Counts a delivered message with the label of its way.
+    pub(crate) fn count(&self, call: &CallRegistration, way: &str) {
         let labels = [("call", call.name), ("way", way)];
         self.context
             .service
@@ -133,6 +110,8 @@ impl ExternalCalls {
     /// It must have a task of its own, because it continues after its reply.
     pub(crate) async fn make_direct(&self, delivered: Delivered) -> Option<()> {
         let (handler, call) = (delivered.handler, delivered.handler.registration.after?);
+        #[cfg(feature = "testing")]
+        let _running = self.context.service.fault_plan.start_call();
         let waiting = self.wait_for_slot(&delivered, call);
         let admitted = delivered.withdrawn.run_until_cancelled(waiting).await?;
         let count_parked = |reason| self.count(call, reason);
@@ -167,13 +146,15 @@ impl ExternalCalls {
         Some(())
     }
 
-    /// Waits for a slot of the call for as long as [`choose`] allows it.
+    /// Waits for a slot of the call for as long as [`plan`] allows it.
     async fn wait_for_slot(
         &self,
         delivered: &Delivered,
         call: &'static CallRegistration,
     ) -> Result<(Ticket<'_>, SemaphorePermit<'_>), &'static str> {
-        let (admission, limits, start) = (&self.attempts.admission, &self.limits, Instant::now());
+        let admission = &self.attempts.admission;
+        let limits = &self.limits;
+        let start = Instant::now();
         let (handler, consumer) = (delivered.handler, delivered.handler.registration.consumer);
         let behind = delivered.audience.as_deref().and_then(Audience::behind);
         let delays_others = behind.is_none_or(|all| {
@@ -198,12 +179,18 @@ impl ExternalCalls {
                     delays_others,
                 },
             };
-            let facts = self.facts(handler, call, &delivered.message.metadata);
-            admitted = match choose(Facts { slot, ..facts }) {
-                Way::Direct => return admitted.flatten().zip(room).ok_or(NOT_NEW),
-                Way::Parked(reason) => return Err(reason),
-                Way::Wait if delays_others => timeout(CHECK_INTERVAL, admit.as_mut()).await.ok(),
-                Way::Wait => Some(admit.as_mut().await),
+            let mut facts = self.attempts.facts(handler, &delivered.message.metadata);
+            if let CallStep::Needed { slot: asked, .. } = &mut facts.call {
+                *asked = slot;
+            }
+            admitted = match plan(&facts) {
+                Way::DirectCall => return admitted.flatten().zip(room).ok_or(NOT_NEW),
+                Way::WaitForSlot if delays_others => {
+                    timeout(CHECK_INTERVAL, admit.as_mut()).await.ok()
+                }
+                Way::WaitForSlot => Some(admit.as_mut().await),
+                Way::ParkForCall { label, .. } => return Err(label),
+                _ => return Err(NOT_NEW),
             };
         }
     }

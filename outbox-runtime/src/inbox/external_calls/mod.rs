@@ -5,7 +5,6 @@
 //!
 //! | file | job |
 //! |---|---|
-//! | `way.rs` | chooses whether a delivered message makes its call directly, or is parked first |
 //! | `direct.rs` | the direct way, which `pipeline/` starts |
 //! | `steps.rs` | the parked way, which `retry/` starts, and the steps from the claim on, which both ways share |
 //! | `new_calls.rs`, `locked.rs` | the statements of these steps: a shared one for first requests, and transactions for all cases |
@@ -28,7 +27,6 @@ mod rate;
 mod request;
 mod sender;
 mod steps;
-mod way;
 
 #[cfg(feature = "reqwest")]
 pub use self::call_client::{CallClient, CallResponse};

@@ -17,7 +17,7 @@ use crate::fault;
 use crate::handler::{
     Call, CallError, CallRegistration, HandlerError, Lookup, OnUnknown, RequestError, RequestResult,
 };
-use crate::inbox::admission::Ticket;
+use crate::inbox::admission::Running;
 use crate::inbox::context::Context;
 use crate::inbox::failure::{Failure, without_payload};
 use crate::inbox::handlers::Handler;
@@ -69,7 +69,7 @@ impl PendingCall<'_> {
     pub(super) async fn request(
         &self,
         context: &Context,
-        ticket: &Ticket<'_>,
+        ticket: &Running<'_, '_>,
         claimed: &ClaimedCall,
         held: &HeldClaim<'_>,
     ) -> Result<Lookup<String>, FailedRequest> {

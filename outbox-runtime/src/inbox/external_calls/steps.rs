@@ -5,7 +5,7 @@
 //!
 //! | step | after a crash here |
 //! |---|---|
-//! | 1. Park the message, unless its way is direct (`way.rs`). | The call was not sent. |
+//! | 1. Park the message, unless its way is direct (`inbox/plan.rs`). | The call was not sent. |
 //! | 2. Claim the call, which stores its key for the provider. | The result is unknown, so `on_unknown` applies. |
 //! | 3. Send the request, without a connection to the database. Store its result. | The handler runs. |
 //! | 4. Run the handler. An empty one is part of step 3. | The message is a duplicate. |
@@ -34,6 +34,7 @@ use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::{KeyedMessage, key_of_parked};
+use crate::inbox::plan::{CallStep, Facts, Way, plan};
 use crate::inbox::prechecks::Verdict;
 use crate::service::WriteTransaction;
 use crate::store::{DueLane, Error, FailureCode, NewAnswer, ParkReason, TakenMessage};
@@ -136,9 +137,11 @@ impl ExternalCalls {
         let Some(mut ticket) = ticket.await.filter(Ticket::may_run) else {
             return Ok(Sent::Failed);
         };
-        let is_first = taken.call_id.is_none() && taken.attempts == 0;
-        let is_combined =
-            is_first && call.spacing.is_none() && context.service.database.has_atomic_operations;
+        let way = plan(&self.attempts.facts_of_parked(pending.handler, taken));
+        let is_combined = way
+            == Way::ParkedCall {
+                shares_statement: true,
+            };
         let mut claimed = self
             .claim_new((lane, &pending), &mut ticket, is_combined)
             .await;
@@ -201,12 +204,10 @@ impl ExternalCalls {
         let ended = CancellationToken::new();
         let request = async {
             let _ended = ended.drop_guard_ref();
-            ticket.guard = Some(guard.map_err(FailedRequest::not_sent)?);
-            // The guard must last until the dead letter is stored.
-            if ticket.is_crashing() {
-                return Err(FailedRequest::not_sent(ticket.crashed()));
-            }
-            let result = pending.request(context, &ticket, &claimed, &held).await;
+            // After too many crashes, the ticket keeps the guard until the dead letter is stored.
+            let running = guard.and_then(|guard| ticket.start(guard));
+            let running = running.map_err(FailedRequest::not_sent)?;
+            let result = pending.request(context, &running, &claimed, &held).await;
             // The guard ends before the result is stored, because another instance can retry the call from then on. Only a
             // dead letter keeps it, because building its failure event can crash too.
             let is_dead = async |failed: &FailedRequest| {
@@ -331,17 +332,19 @@ impl ExternalCalls {
         let is_own = row.consumer == registration.consumer
             && row.idempotency_key == pending.idempotency_key
             && row.message_id == pending.taken.message.metadata.message_id.as_uuid();
-        let is_plain = is_own
-            && !self
+        let facts = Facts {
+            call: CallStep::Storing {
+                is_handler_empty: registration.is_empty(),
+            },
+            ..self
                 .attempts
-                .prechecks
-                .are_needed(pending.handler, &pending.taken.message.metadata)
-            && !self.context.options.has_test_broker;
+                .facts(pending.handler, &pending.taken.message.metadata)
+        };
         let new = NewAnswer {
             call_id: row.id,
             key: row.key,
             answer: answer.to_owned(),
-            finishes: registration.is_empty() && is_plain,
+            finishes: is_own && plan(&facts) == Way::WithAnswer,
             parked_id,
         };
         match self.new_calls.store_answer(new).await {

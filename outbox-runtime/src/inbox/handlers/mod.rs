@@ -275,6 +275,12 @@ impl Handler {
         }
     }
 
+    /// The key of a message for a batch, in which no two may be equal. `None` if it fails, or has no values.
+    pub(super) fn key_in_batch(self, message: &Message) -> Option<String> {
+        let key = self.key(message).ok();
+        key.filter(|key| self.registration.key_without_id(key).is_none())
+    }
+
     /// The tenant of a message whose key is valid.
     pub(super) fn tenant<'a>(&self, message: &'a Message) -> Option<&'a str> {
         let needs_tenant = self.registration.needs_tenant;

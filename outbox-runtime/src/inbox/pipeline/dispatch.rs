@@ -25,7 +25,8 @@ use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::limits::Permit;
 use crate::inbox::parking::{AfterFailure, EarlierAttempts};
-use crate::inbox::sharing::{Checked, Sharing};
+use crate::inbox::plan::{CallStep, Facts, Way, plan};
+use crate::inbox::sharing::Checked;
 use crate::store::{MessageToPark, ParkReason, ParkResult};
 use crate::task::Runner;
 
@@ -74,17 +75,38 @@ impl Pending {
         };
         recipients.map(pending).collect()
     }
+
+    /// Empty if this program has no handler for it.
+    const fn consumer(&self) -> &'static str {
+        match self.recipient {
+            Recipient::Own(handler) => handler.registration.consumer,
+            Recipient::OfOtherProgram(_) | Recipient::Missing(_) => "",
+        }
+    }
+}
+
+/// What a recipient asks of `admission/`. If it still needs its call then, a direct one has been declined.
+const fn work_of(way: Way) -> Work {
+    match way {
+        Way::Alone | Way::Batch | Way::Shared | Way::WithAnswer => Work::Ordinary,
+        Way::Park(reason) | Way::ParkForCall { reason, .. } => Work::Parking(reason),
+        Way::WaitForSlot | Way::DirectCall | Way::ParkedCall { .. } => {
+            Work::Parking(ParkReason::NeedsCall)
+        }
+    }
 }
 
 impl<'a> Dispatch<'a> {
-    /// Lets `external_calls/way.rs` decide for each recipient that needs a call.
+    /// Notes for each recipient that needs a call whether it tries that directly.
     fn choose_ways(&self, all: &mut VecDeque<Pending>) {
         for pending in all {
-            if let (&Recipient::Own(handler), Work::BeforeCall) =
-                (&pending.recipient, self.work(pending).1)
+            if let Recipient::Own(handler) = pending.recipient
+                && let Some(call) = handler.registration.after
             {
-                let metadata = &self.received.message.metadata;
-                pending.is_direct = self.calls.may_be_direct(handler, metadata);
+                match self.way(pending) {
+                    Way::ParkForCall { label, .. } => self.calls.count(call, label),
+                    way => pending.is_direct = way == Way::WaitForSlot,
+                }
             }
         }
     }
@@ -128,7 +150,8 @@ impl<'a> Dispatch<'a> {
     ) -> Option<Option<Permit>> {
         let (context, admission) = (&self.attempts.context, &self.attempts.admission);
         let metadata = &self.received.message.metadata;
-        let (mut failures, mut problem) = (0, None);
+        let mut failures = 0;
+        let mut problem = None;
         let withdrawn = &self.received.withdrawn;
         while let Some(mut next) = self.take_next(&mut pending) {
             if let Some(at) = next.not_before.take() {
@@ -137,7 +160,8 @@ impl<'a> Dispatch<'a> {
                     context.stop.run_until_cancelled(sleep_until(at)).await?;
                 }
             }
-            let (consumer, work) = self.work(&next);
+            let (consumer, way) = (next.consumer(), self.way(&next));
+            let work = work_of(way);
             let long_runs = &context.service.long_runs;
             if long_runs.has_handler(consumer, metadata.message_id) && !withdrawn.is_cancelled() {
                 // A withdrawn delivery of this message is still running. Waiting for its key would take a connection.
@@ -146,8 +170,8 @@ impl<'a> Dispatch<'a> {
                 continue;
             }
             let mut checked = None;
-            if let (&Recipient::Own(handler), Work::Ordinary) = (&next.recipient, work)
-                && let Some(sharing) = self.sharing(|| Some(handler), next.earlier)
+            if let (&Recipient::Own(handler), Way::Shared) = (&next.recipient, way)
+                && let Some(sharing) = &self.attempts.sharing
             {
                 permit = None;
                 checked = context
@@ -170,7 +194,7 @@ impl<'a> Dispatch<'a> {
                 _ => context.load.add(consumer, since, 1),
             }
             permit = ticket.finish().await;
-            if work == Work::NearDeliveryLimit {
+            if way == Way::Park(ParkReason::DeliveryLimit) {
                 admission.delay.extend();
             }
             let delay = match outcome {
@@ -195,43 +219,46 @@ impl<'a> Dispatch<'a> {
         Some(permit)
     }
 
-    /// Returns `None` unless the next attempt of a handler should share its commit.
-    pub(super) fn sharing(
+    /// The facts of the message for one handler. It has left its batch, if it had one.
+    pub(super) fn facts(
         &self,
-        handler: impl FnOnce() -> Option<Handler>,
+        handler: Handler,
         earlier: EarlierAttempts,
-    ) -> Option<&'a Sharing> {
-        let (sharing, received) = (self.attempts.sharing.as_deref()?, self.received);
-        let (handler, metadata) = (handler()?, &received.message.metadata);
-        let is_watched = self.attempts.admission.crashes.watches(metadata.message_id);
-        let needs_care = !earlier.is_empty()
-            || received.is_near_delivery_limit
-            || is_watched
-            || self.attempts.prechecks.are_needed(handler, metadata);
-        let shares = sharing
-            .choice
-            .allows(handler, needs_care, || self.lanes.len());
-        shares.then_some(sharing)
+        has_answer: bool,
+    ) -> Facts {
+        let facts = self
+            .attempts
+            .facts(handler, &self.received.message.metadata);
+        let sharing = self.attempts.sharing.as_ref();
+        Facts {
+            has_failed: !earlier.is_empty(),
+            is_near_delivery_limit: self.received.is_near_delivery_limit,
+            can_join_batch: false,
+            can_share: sharing.is_some_and(|all| all.choice.allows(handler, || self.lanes.len())),
+            call: if has_answer {
+                CallStep::Answered
+            } else {
+                facts.call
+            },
+            ..facts
+        }
     }
 
-    fn work(&self, pending: &Pending) -> (&'static str, Work) {
-        let Recipient::Own(handler) = &pending.recipient else {
-            return ("", Work::WithoutHandler);
-        };
-        let work = match handler.registration.after {
-            _ if self.received.is_near_delivery_limit => Work::NearDeliveryLimit,
-            Some(_) if pending.answer.is_none() => Work::BeforeCall,
-            None if self
-                .attempts
-                .context
-                .load
-                .has_backlog(handler.registration.consumer) =>
-            {
-                Work::InBacklog
+    fn way(&self, pending: &Pending) -> Way {
+        match pending.recipient {
+            Recipient::Own(handler) => {
+                plan(&self.facts(handler, pending.earlier, pending.answer.is_some()))
             }
-            _ => Work::Ordinary,
-        };
-        (handler.registration.consumer, work)
+            Recipient::OfOtherProgram(_) | Recipient::Missing(_) => {
+                Way::Park(ParkReason::NoHandler)
+            }
+        }
+    }
+
+    /// Whether a recipient would have to wait for its admission.
+    fn must_wait(&self, pending: &Pending) -> bool {
+        let work = work_of(self.way(pending));
+        self.attempts.admission.must_wait(pending.consumer(), work)
     }
 
     async fn handle_or_park(
@@ -240,8 +267,8 @@ impl<'a> Dispatch<'a> {
         pending: &mut Pending,
         checked: Option<Checked<'_>>,
     ) -> Outcome {
-        let (attempts, message, earlier) =
-            (self.attempts, &self.received.message, &mut pending.earlier);
+        let attempts = self.attempts;
+        let message = &self.received.message;
         let handler = match &pending.recipient {
             Recipient::Own(handler) => *handler,
             Recipient::OfOtherProgram(consumer) => {
@@ -253,75 +280,90 @@ impl<'a> Dispatch<'a> {
                 return self.park(to_park, None, EarlierAttempts::default()).await;
             }
         };
-        let (consumer, id) = (handler.registration.consumer, message.metadata.message_id);
-        // A message near the delivery limit needs a guard too, because computing its key can crash.
-        if ticket.may_run() || self.received.is_near_delivery_limit {
-            let crashes = &attempts.admission.crashes;
-            match crashes.begin_delivered(consumer, id).await {
-                Ok(Some(guard)) => ticket.guard = Some(guard),
-                Ok(None) if self.received.is_near_delivery_limit => {
-                    let without_key =
-                        MessageToPark::untried(consumer, None, message, ParkReason::DeliveryLimit);
-                    return self.park(without_key, None, *earlier).await;
-                }
-                Ok(None) => return Outcome::RepeatAfter(DEFERRAL),
-                Err(error) => return Outcome::NotParked(error_text::of_error(&error)),
+        let consumer = handler.registration.consumer;
+        let park_reason = ticket.park_reason;
+        // A message near the delivery limit needs a guard even to be parked, because computing its key can crash.
+        if let Some(reason) = park_reason.filter(|&one| one != ParkReason::DeliveryLimit) {
+            return Box::pin(self.park_untried(ticket, pending, handler, reason)).await;
+        }
+        let crashes = &attempts.admission.crashes;
+        let guard = match (
+            crashes
+                .begin_delivered(consumer, message.metadata.message_id)
+                .await,
+            park_reason,
+        ) {
+            (Ok(Some(guard)), _) => guard,
+            (Ok(None), Some(reason)) => {
+                let without_key = MessageToPark::untried(consumer, None, message, reason);
+                return self.park(without_key, None, pending.earlier).await;
             }
-        }
-        if ticket.is_crashing() {
-            let failure = ticket.crashed();
-            let parked = attempts
-                .parking
-                .apply_retry_policy(consumer, message, &failure, None)
-                .await;
-            let to_park = MessageToPark::failed(consumer, None, message, &parked);
-            return self
-                .park(to_park, Some(&failure), EarlierAttempts::default())
-                .await;
-        }
-        if let Some(reason) = ticket.park_reason {
-            let reason = match handler.registration.after.and_then(|call| call.spacing) {
-                Some(_) if reason == ParkReason::NeedsCall => ParkReason::RateLimit,
-                _ => reason,
-            };
+            (Ok(None), None) => return Outcome::RepeatAfter(DEFERRAL),
+            (Err(error), _) => return Outcome::NotParked(error_text::of_error(&error)),
+        };
+        let mut running = match ticket.start(guard) {
+            Ok(running) => running,
+            Err(failure) => {
+                let parking = &attempts.parking;
+                let parked = parking
+                    .apply_retry_policy(consumer, message, &failure, None)
+                    .await;
+                let to_park = MessageToPark::failed(consumer, None, message, &parked);
+                return self
+                    .park(to_park, Some(&failure), EarlierAttempts::default())
+                    .await;
+            }
+        };
+        if let Some(reason) = park_reason {
             let key = handler.key(message).ok();
-            let is_usual = ticket.guard.is_none() && earlier.is_empty() && !pending.parks_alone;
-            if let Some(key) = key.as_ref().filter(|_| is_usual) {
-                ticket.free_slot();
-                pending.parks_alone = true;
-                return match Box::pin(
-                    attempts
-                        .parking
-                        .park_together(handler, key, message, reason),
-                )
-                .await
-                {
-                    true => Outcome::Finished,
-                    false => Outcome::RepeatAfter(Duration::ZERO),
-                };
-            }
             let to_park = MessageToPark::untried(consumer, key.as_deref(), message, reason);
-            return self.park(to_park, None, *earlier).await;
+            return self.park(to_park, None, pending.earlier).await;
         }
+        let earlier = &mut pending.earlier;
         let mut item = self.received.item(handler, None, earlier.is_in_doubt);
         item.answer = pending.answer.as_deref();
-        let is_watched = ticket
-            .guard
-            .as_ref()
-            .is_some_and(|guard| guard.watched.is_some());
+        // A watch can have begun since its plan.
         let checked = match checked {
-            Some(checked) if !is_watched => checked.confirm(handler).await,
+            Some(checked) if !running.is_watched() => checked.confirm(handler).await,
             _ => None,
         };
         let result = match checked {
-            Some(checked) => attempts.run_shared(ticket, &item, checked).await,
-            None => attempts.run(ticket, &mut [item], None).await.map(|()| true),
+            Some(checked) => attempts.run_shared(&mut running, &item, checked).await,
+            None => attempts.run(&running, &[item], None).await.map(|()| true),
         };
         match result {
             Ok(true) => Outcome::Finished,
             Ok(false) => Outcome::RepeatAfter(Duration::ZERO),
             Err(failure) => Box::pin(self.after_failure(failure, handler, message, earlier)).await,
         }
+    }
+
+    /// Parks a message that was not admitted, at first in a commit that others share.
+    async fn park_untried(
+        &self,
+        ticket: &mut Ticket<'a>,
+        pending: &mut Pending,
+        handler: Handler,
+        reason: ParkReason,
+    ) -> Outcome {
+        let message = &self.received.message;
+        let key = handler.key(message).ok();
+        let is_usual = pending.earlier.is_empty() && !pending.parks_alone;
+        if let Some(key) = key.as_ref().filter(|_| is_usual) {
+            ticket.free_slot();
+            pending.parks_alone = true;
+            return match self
+                .attempts
+                .parking
+                .park_together(handler, key, message, reason)
+                .await
+            {
+                true => Outcome::Finished,
+                false => Outcome::RepeatAfter(Duration::ZERO),
+            };
+        }
+        let to_park = MessageToPark::untried(pending.consumer(), key.as_deref(), message, reason);
+        self.park(to_park, None, pending.earlier).await
     }
 
     async fn after_failure(

@@ -6,7 +6,7 @@
 //! 3. Each of them handles or parks it (`dispatch.rs`). Those that could do neither try again.
 //! 4. It is acknowledged at the broker, and the next message of its lane starts.
 //!
-//! If batches are on, messages first have one transaction for each of their handlers, one after another. So a consumer that
+//! Messages first have one batch for each of their handlers that has batches, one after another. So a consumer that
 //! hangs or fails does not hold up the batches of others.
 
 mod batch_queue;
@@ -35,6 +35,7 @@ use super::external_calls::ExternalCalls;
 use super::handlers::Handler;
 use super::limits::{Permit, PrefetchSlot};
 use super::parking::EarlierAttempts;
+use super::plan::{Facts, Way, plan};
 use crate::broker::Delivery;
 use crate::broker::audience::Audience;
 use crate::cooperative::Cooperative;
@@ -131,7 +132,7 @@ impl Pipeline {
         let follower = lane
             .current
             .handlers(&self.context)
-            .find(|&one| !self.attempts.batching.applies_to(one));
+            .find(|&one| !self.context.has_batches(one));
         let waiting = Waiting {
             lane,
             combines_statements: handler.is_some_and(Handler::combines_statements),
@@ -146,18 +147,17 @@ impl Pipeline {
 
     /// The next handler of a message that has not finished with it. Returns `None` if the message can't be in a batch.
     fn batch_handler(&self, received: &ReceivedMessage) -> Option<Handler> {
-        let is_alone = received.decode_error.is_some()
-            || received.is_near_delivery_limit
-            || received.is_withdrawn();
-        let id = received.message.metadata.message_id;
-        if self.queues.is_empty() || is_alone || self.attempts.admission.crashes.watches(id) {
+        if self.queues.is_empty() || received.decode_error.is_some() || received.is_withdrawn() {
             return None;
         }
         let next = received
             .handlers(&self.context)
-            .nth(received.finished_handlers);
-        let next = next.filter(|one| !self.context.load.has_backlog(one.registration.consumer));
-        next.filter(|&handler| self.attempts.batching.applies_to(handler))
+            .nth(received.finished_handlers)?;
+        let facts = Facts {
+            is_near_delivery_limit: received.is_near_delivery_limit,
+            ..self.attempts.facts(next, &received.message.metadata)
+        };
+        (plan(&facts) == Way::Batch).then_some(next)
     }
 
     /// Lets each consumer handle or park the current message of a lane, and only then acknowledges it. If the consumer
@@ -195,8 +195,11 @@ impl Pipeline {
             calls: &self.calls,
             tasks: &self.tasks,
         };
-        let next = || received.handlers(context).nth(received.finished_handlers);
-        if permit.is_none() && dispatch.sharing(next, earlier).is_none() {
+        let shares = || {
+            let next = received.handlers(context).nth(received.finished_handlers);
+            next.is_some_and(|one| plan(&dispatch.facts(one, earlier, false)) == Way::Shared)
+        };
+        if permit.is_none() && !shares() {
             let waiting = self.first_permit(received);
             match received.withdrawn.run_until_cancelled(waiting).await {
                 Some(acquired) => permit = Some(acquired?),
@@ -293,11 +296,12 @@ impl Pipeline {
         lanes: Vec<OpenLane>,
         mut ticket: Ticket<'a>,
     ) {
-        let (attempts, mut seen) = (&self.attempts, HashSet::new());
+        let attempts = &self.attempts;
+        let mut seen = HashSet::new();
         let (mut together, mut alone, mut later) = (Vec::new(), Vec::new(), Vec::new());
         for lane in lanes {
             let handler = self.batch_handler(&lane.current);
-            let key = handler.and_then(|one| attempts.batching.key(one, &lane.current.message));
+            let key = handler.and_then(|one| one.key_in_batch(&lane.current.message));
             match handler.zip(key) {
                 Some((handler, key)) if seen.insert(key.clone()) => {
                     together.push((lane, handler, key))
@@ -311,13 +315,13 @@ impl Pipeline {
             alone.extend(together.pop().map(|(lane, ..)| lane));
             ticket.finish().await
         } else {
-            ticket.guard = Some(attempts.admission.crashes.begin_unwatched().await);
-            let mut items: Vec<_> = together
+            let running = ticket.start_unwatched().await;
+            let items: Vec<_> = together
                 .iter()
                 .map(|(lane, handler, key)| lane.current.item(*handler, Some(key), false))
                 .collect();
             let since = Instant::now();
-            let result = attempts.run(&ticket, &mut items, None).await;
+            let result = attempts.run(&running, &items, None).await;
             self.context.load.add(consumer, since, items.len());
             // Others can use the permit during the acknowledgements.
             drop(ticket);

@@ -1,7 +1,7 @@
 //! The checks that a message with a new key passes before its handler or its external call runs.
 //!
-//! To add one, add it to [`CHECKS`]. Attempts and external calls then run it, and the two fast paths, shared commits and
-//! first requests, leave out the messages to which it applies. They look for a former key in their own statements.
+//! To add one, add it to [`CHECKS`]. Attempts and external calls then run it, and `inbox/plan.rs` keeps the messages to
+//! which it applies from the shortcuts without a transaction. Those look for a former key in their own statements.
 //!
 //! Two checks are not in that list, because they need all messages of a batch: for former keys, and `overtaken.rs`.
 
@@ -66,7 +66,7 @@ pub(super) struct Prechecks {
 }
 
 impl Prechecks {
-    /// Whether a message must not take a fast path.
+    /// Whether a check applies to a message.
     pub(super) fn are_needed(&self, handler: Handler, metadata: &Metadata) -> bool {
         CHECKS.iter().any(|(applies, _)| applies(metadata))
             || self.added.is_in_doubt(handler, metadata)

@@ -4,6 +4,7 @@ use super::lane::LaneRetries;
 use crate::inbox::admission::{Ticket, Work};
 use crate::inbox::attempt::Item;
 use crate::inbox::handlers::Handler;
+use crate::inbox::plan::{Way, plan};
 use crate::store::{DueLane, Error, TakeResult, TakenMessage};
 
 impl LaneRetries {
@@ -16,16 +17,19 @@ impl LaneRetries {
     ) -> Result<Vec<DueLane>, Error> {
         let (attempts, connections) = (&self.attempts, &self.context.connections);
         let (admission, crashes) = (&attempts.admission, &attempts.admission.crashes);
-        let (mut alone, size) = (Vec::new(), attempts.batching.size(consumer));
+        let size = attempts.batching.size(consumer);
+        let mut alone = Vec::new();
         while lanes.len() > 1 && !crashes.is_watching_retries() {
             let ticket = admission.admit(consumer, None, Work::Ordinary, None).await;
             let Some(mut ticket) = ticket.filter(Ticket::may_run) else {
                 return Ok(Vec::new());
             };
-            ticket.guard = Some(crashes.begin_unwatched().await);
+            let running = ticket.start_unwatched().await;
             let mut transaction = connections.begin_checked().await?;
             let mut room = self.context.options.prefetch_bytes / connections.concurrency;
-            let (mut together, mut seen, before) = (Vec::new(), HashSet::new(), alone.len());
+            let before = alone.len();
+            let mut together = Vec::new();
+            let mut seen = HashSet::new();
             for lane in std::mem::take(&mut lanes) {
                 let TakeResult::Message(taken) = self.take(&mut transaction, &lane).await? else {
                     continue;
@@ -51,11 +55,11 @@ impl LaneRetries {
                 continue;
             }
             let names: Vec<_> = lanes.iter().map(|lane| lane.lane.as_str()).collect();
-            let mut items: Vec<_> = std::iter::zip(&names, &together)
+            let items: Vec<_> = std::iter::zip(&names, &together)
                 .map(|(lane, (handler, taken, key))| Item::parked(*handler, lane, taken, Some(key)))
                 .collect();
             if attempts
-                .run(&ticket, &mut items, Some(transaction))
+                .run(&running, &items, Some(transaction))
                 .await
                 .is_err()
             {
@@ -73,14 +77,15 @@ impl LaneRetries {
         Ok(alone)
     }
 
-    /// Returns `None` unless the message is untried, in the lane of its aggregate, and can be in a batch.
+    /// Returns `None` unless the message is in the lane of its aggregate, and its way is a batch.
     fn batch_key(&self, lane: &DueLane, taken: &TakenMessage) -> Option<(Handler, String)> {
-        let (message, metadata) = (&taken.message, &taken.message.metadata);
-        let is_untried = taken.attempts == 0 && taken.call_id.is_none();
-        let is_watched = self.attempts.admission.crashes.watches(metadata.message_id);
-        let handler = self.context.handlers.find(&lane.consumer, metadata);
-        let can_join = is_untried && !is_watched && lane.lane == metadata.lane();
-        let handler = handler.filter(|_| can_join)?;
-        Some((handler, self.attempts.batching.key(handler, message)?))
+        let metadata = &taken.message.metadata;
+        let handler = self.context.handlers.find(&lane.consumer, metadata)?;
+        let way = plan(&self.attempts.facts_of_parked(handler, taken));
+        let can_join = way == Way::Batch && lane.lane == metadata.lane();
+        Some((
+            handler,
+            can_join.then(|| handler.key_in_batch(&taken.message))??,
+        ))
     }
 }

@@ -12,7 +12,7 @@ use tokio::time::sleep;
 use tracing::debug;
 
 use crate::domain::Metadata;
-use crate::inbox::admission::{DEFERRAL, Probe, Ticket, Work};
+use crate::inbox::admission::{DEFERRAL, Probe, RunGuard, Running, Ticket, Work};
 use crate::inbox::attempt::{Attempts, Item};
 use crate::inbox::context::Context;
 use crate::inbox::external_calls::{ExternalCalls, PendingCall, REMOVING, Sent};
@@ -70,7 +70,8 @@ impl LaneRetries {
         rejoins: bool,
     ) -> Result<(), Error> {
         let (service, admission) = (&self.context.service, &self.attempts.admission);
-        let (mut conflicts, mut is_successor) = (0, false);
+        let mut conflicts = 0;
+        let mut is_successor = false;
         // Most lanes of a burst have one message.
         let mut is_last = lane.is_untried && lane_after(&lane.lane).is_none();
         loop {
@@ -79,16 +80,18 @@ impl LaneRetries {
             let Some(mut ticket) = ticket.filter(Ticket::may_run) else {
                 return Ok(());
             };
-            let take = self.take_guarded(&lane, &mut ticket);
-            let Some((transaction, taken)) = service.unless_lost(RETRYING, take).await? else {
+            let take = self.take_guarded(&lane);
+            let Some((guard, transaction, taken)) = service.unless_lost(RETRYING, take).await?
+            else {
                 drop(ticket);
                 sleep(DEFERRAL).await;
                 continue;
             };
+            let running = ticket.start(guard);
             let step = Box::pin(async {
                 if let TakeResult::Message(taken) = &taken {
                     return self
-                        .retry_message(&ticket, transaction, &lane, taken, &mut conflicts)
+                        .retry_message(running, transaction, &lane, taken, &mut conflicts)
                         .await;
                 }
                 if matches!(taken, TakeResult::Busy) {
@@ -159,24 +162,23 @@ impl LaneRetries {
     /// Retries the first message of a lane, in the transaction that has taken it.
     async fn retry_message<'a>(
         &self,
-        ticket: &Ticket<'_>,
+        running: Result<Running<'_, '_>, Failure>,
         mut transaction: WriteTransaction,
         lane: &DueLane,
         taken: &'a TakenMessage,
         conflicts: &mut u32,
     ) -> Result<Next<'a>, Error> {
-        let (context, parking, metadata) = (
-            &self.context,
-            &self.attempts.parking,
-            &taken.message.metadata,
-        );
-        if ticket.is_crashing() {
-            transaction.rollback().await?;
-            parking
-                .store_failure(lane, taken, &ticket.crashed())
-                .await?;
-            return Ok(Next::Stop);
-        }
+        let context = &self.context;
+        let parking = &self.attempts.parking;
+        let metadata = &taken.message.metadata;
+        let running = match running {
+            Ok(running) => running,
+            Err(crash) => {
+                transaction.rollback().await?;
+                parking.store_failure(lane, taken, &crash).await?;
+                return Ok(Next::Stop);
+            }
+        };
         if context.is_release(taken.failed_release.as_deref()).await {
             // Another instance of this release has tried it since the lane was queried.
             return transaction.rollback().await.map(|()| Next::Stop);
@@ -194,8 +196,8 @@ impl LaneRetries {
                 .await
             {
                 Ok(None) => {
-                    let items = &mut [Item::parked(handler, &lane.lane, taken, None)];
-                    match self.attempts.run(ticket, items, Some(transaction)).await {
+                    let items = &[Item::parked(handler, &lane.lane, taken, None)];
+                    match self.attempts.run(&running, items, Some(transaction)).await {
                         Ok(()) => return Ok(Next::Continue),
                         Err(failure) if failure.cause == FailureCode::RunsElsewhere => {
                             return Ok(Next::Busy);
@@ -230,15 +232,15 @@ impl LaneRetries {
         Ok(Next::Stop)
     }
 
-    /// Takes the first message out of a lane, and gives the ticket its guard. Returns `None` if the message must wait
+    /// Takes the first message out of a lane, with the guard for its attempt. Returns `None` if the message must wait
     /// because of an earlier attempt that has not ended.
     async fn take_guarded(
         &self,
         lane: &DueLane,
-        ticket: &mut Ticket<'_>,
-    ) -> Result<Option<(WriteTransaction, TakeResult)>, Error> {
+    ) -> Result<Option<(RunGuard, WriteTransaction, TakeResult)>, Error> {
         let crashes = &self.attempts.admission.crashes;
-        let (mut guard, mut is_watched) = (crashes.begin_unwatched().await, false);
+        let mut guard = crashes.begin_unwatched().await;
+        let mut is_watched = false;
         loop {
             let mut transaction = self.context.connections.begin_checked().await?;
             let taken = self.take(&mut transaction, lane).await?;
@@ -251,8 +253,7 @@ impl LaneRetries {
                 _ => None,
             };
             if attempt == guard.watched {
-                ticket.guard = Some(guard);
-                return Ok(Some((transaction, taken)));
+                return Ok(Some((guard, transaction, taken)));
             }
             // The row must be committed before the transaction of the attempt begins.
             transaction.rollback().await?;

@@ -228,7 +228,7 @@ impl RetryTask {
         let mut together = Vec::new();
         for (_, lane) in due {
             match handlers.of_lane(&lane) {
-                Some(handler) if lane.is_untried && batching.applies_to(handler) => {
+                Some(handler) if lane.is_untried && self.context.has_batches(handler) => {
                     together.push(lane)
                 }
                 _ => self.running.start(lane, None, false),

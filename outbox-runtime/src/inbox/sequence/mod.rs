@@ -9,7 +9,6 @@
 
 mod rules;
 
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Duration;
 
 use time::OffsetDateTime;
@@ -18,9 +17,7 @@ use self::rules::{Obstacle, Position, has_expired};
 use super::context::Context;
 use super::effect::Effect;
 use super::failure::{EarlyMessage, Failure};
-use super::handlers::Handler;
 use super::keys::KeyedMessage;
-use crate::domain::Message;
 use crate::handler::{FailureKind, SequenceRule};
 use crate::service::WriteTransaction;
 use crate::store::{
@@ -173,14 +170,4 @@ impl EarlyMessage {
         let last = last.await.map_err(Error::database(CHECKING))?;
         Ok(last.is_some_and(|last| self.number <= last.saturating_add(1)))
     }
-}
-
-/// The stream and the number of a message. Batches are sorted by them, so that they lock streams in the same order, and
-/// park no message whose predecessor they have.
-pub(super) fn batch_order(handler: Handler, message: &Message) -> Option<(String, i64)> {
-    let rule = handler.registration.sequence()?;
-    // The attempt reports a failure or a panic.
-    let position = catch_unwind(AssertUnwindSafe(|| Position::of(rule, handler, message)));
-    let position = position.ok()?.ok()?;
-    Some((position.stream, position.number))
 }

@@ -1,12 +1,12 @@
-//! Whether a message shares its commit. It has no I/O.
+//! Whether a handler can share its commits now. It has no I/O. `inbox/plan.rs` then decides for each message.
 //!
 //! A handler shares only after it has committed a change that could have been shared. So one with its own SQL, or with
 //! effects only outside of the database, always reserves its key before it is called.
 //!
-//! A message shares its commit if all of this holds:
+//! It can if all of this holds:
 //!
 //! - **Settings and attribute allow it** ([`obstacle`]), and the database runs at `READ COMMITTED`.
-//! - **The message is ordinary, and the instance is busy** ([`Choice::allows`]).
+//! - **The instance is busy** ([`Choice::allows`]).
 //! - **The handler's work is simple** ([`Footprint`]), and was so for its earlier messages. For each one that was not, has
 //!   failed or was a duplicate, four more get their own transaction. For each one that a shared commit had to leave out,
 //!   64 do.
@@ -86,15 +86,8 @@ impl Choice {
         })
     }
 
-    /// `needs_care` is whether the message has failed before, needs prechecks, is near the delivery limit, or is
-    /// watched after a crash.
-    pub(crate) fn allows(
-        &self,
-        handler: Handler,
-        needs_care: bool,
-        open_lanes: impl FnOnce() -> usize,
-    ) -> bool {
-        self.trusts(handler) && self.is_busy(open_lanes()) && !needs_care
+    pub(crate) fn allows(&self, handler: Handler, open_lanes: impl FnOnce() -> usize) -> bool {
+        self.trusts(handler) && self.is_busy(open_lanes())
     }
 
     pub(super) fn trusts(&self, handler: Handler) -> bool {
@@ -176,7 +169,10 @@ fn obstacle(
     let (registration, tenants) = (handler.registration, handler.tenants);
     let fixed = match registration.after {
         _ if !combines_writes => "this database needs a statement for each change",
-        _ if context.options.has_test_broker => "the test kit has no backlog",
+        #[cfg(feature = "testing")]
+        _ if context.service.fault_plan.is_set() => {
+            "each run of `explore` must reach the same steps"
+        }
         Some(call) if call.spacing.is_some() => "each message waits for its call's `rate_limit`",
         _ if registration.is_empty() => "its key is stored with the answer to its external call",
         _ if registration.saga_key().is_some() => "each step locks its saga",
@@ -186,34 +182,38 @@ fn obstacle(
         _ if tenants.is_some_and(|all| all.isolation.is_some()) => {
             "each transaction needs the database setting of its tenant"
         }
+        _ if !context.options.shares_commits => "the option `without_shared_commits` is set",
         _ => return obstacle_in_options(context, slots),
     };
     Some((fixed.to_owned(), false))
 }
 
 fn obstacle_in_options(context: &Context, slots: &AllSlots) -> Option<(String, bool)> {
-    let (concurrency, prefetch) = (context.connections.concurrency, context.options.prefetch);
+    let concurrency = context.connections.concurrency;
+    let prefetch = context.options.prefetch;
     let lanes = concurrency.saturating_mul(BUSY_LANES);
     let needed = concurrency.saturating_add(SPARE_CONNECTIONS);
     let pool = context.store().max_connections() as usize;
-    let (batch, has_slots) = (context.options.batch, slots.for_each_consumer() > 1);
-    let why = match batch {
-        Some(size) => format!("the option `batch({size})` is set; remove it to share commits"),
+    let has_slots = slots.for_each_consumer() > 1;
+    let why = if !has_slots {
         // A program can rely on each handler seeing what the one before it has saved.
-        _ if !has_slots => format!(
+        format!(
             "each consumer handles one message after another, because `concurrency` is {concurrency} and `prefetch` \
              {prefetch}; sharing needs a `concurrency` of 3, a pool of 6 connections and a `prefetch` of 9"
-        ),
-        _ if pool < needed => format!(
+        )
+    } else if pool < needed {
+        format!(
             "a `concurrency` of {concurrency} needs a pool of {needed} connections, but it has {pool}; raise \
              `max_connections` to {needed}, or lower `concurrency`"
-        ),
-        _ if prefetch < lanes => format!(
+        )
+    } else if prefetch < lanes {
+        format!(
             "`prefetch` is {prefetch}, but a backlog begins at {BUSY_LANES} times `concurrency`; raise it to at least {lanes}"
-        ),
-        None => return None,
+        )
+    } else {
+        return None;
     };
-    Some((why, batch.is_none() && has_slots))
+    Some((why, has_slots))
 }
 
 fn address(handler: Handler) -> usize {

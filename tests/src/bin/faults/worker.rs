@@ -170,8 +170,8 @@ async fn start<DB: WorkerDb>(plan: &Plan) -> Result<(Outbox<DB>, RunningApp), Ap
     }
     let consumer = consumer.timers(timers);
     let consumer = match plan.commits {
-        Commits::Batches => consumer.batch(batch),
-        Commits::Single => consumer.batch(1),
+        Commits::Batches => consumer.batch_all(batch),
+        Commits::Single => consumer.batch_all(1),
         Commits::Shared => consumer.timers(outbox_tests::always_sharing(timers)),
     };
     let consumer = consumer

@@ -76,7 +76,7 @@ async fn messages_that_were_redelivered_twice_are_parked_and_handled_in_order() 
     }
     let fixture = database().await;
     let consumer = consumer(&fixture.outbox, broker.clone());
-    let running = RunningConsumer::start(consumer.with_options(consumer_options().batch(4)));
+    let running = RunningConsumer::start(consumer.with_options(consumer_options().batch_all(4)));
     assert_exact(&fixture, EVENTS).await;
     let counts = running.consumer.counts();
     assert_eq!(counts.parked, EVENTS.unsigned_abs());

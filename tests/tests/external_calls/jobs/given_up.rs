@@ -80,7 +80,7 @@ async fn a_discarded_message_is_skipped_in_each_way<DB: TestDatabase>(fixture: F
     for (options, is_paused) in [
         (options(), false),
         (shared, false),
-        (options().batch(8), false),
+        (options().batch_all(8), false),
         (options(), true),
     ] {
         let mut uow = outbox.begin(MessageContext::new()).await.unwrap();

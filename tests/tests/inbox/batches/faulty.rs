@@ -8,7 +8,7 @@ pub async fn faulty_handlers_in_batches_have_exact_effects<DB: LedgerDb>(fixture
     let ledger = Ledger::open(&fixture).await;
     ledger.fail(3, dice.u64(..));
     let tireless = RetryPolicy::new().max_attempts(1_000);
-    let options = options().concurrency(2).batch(16).retry(tireless);
+    let options = options().concurrency(2).batch_all(16).retry(tireless);
     let instances = [(); 2].map(|()| ledger.consume(&fixture, options.clone(), &[SUM, COUNT]));
     // Each instance has lanes of its own, as a broker would share them out.
     let messages = messages(30, 12);

@@ -310,7 +310,7 @@ pub fn messages(lanes: i64, each: i64) -> Vec<Message> {
 
 /// One batch of limited size at a time, so that the messages of a test are handled together.
 pub fn batches(messages: usize) -> ConsumerOptions {
-    options().concurrency(1).batch(messages)
+    options().concurrency(1).batch_all(messages)
 }
 
 pub async fn all_acknowledged(subscriber: &MockSubscriber, messages: &[Message]) {

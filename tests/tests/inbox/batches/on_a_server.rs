@@ -212,7 +212,7 @@ async fn batches_that_lock_each_others_rows_finish() {
     let fixture = postgres().await;
     open_rows(&fixture).await;
     let ledger = Ledger::default();
-    let options = options().concurrency(2).batch(10);
+    let options = options().concurrency(2).batch_all(10);
     let instances = [(); 2].map(|()| ledger.consume(&fixture, options.clone(), &["batch.rows"]));
     let up = about((0..200).map(|n| n % 10));
     let down = about((0..200).map(|n| 9 - n % 10));
@@ -243,11 +243,15 @@ async fn a_size_that_the_prefetch_lowers_is_logged() {
             Some(("INFO", 61, 100)),
         ),
         (
-            options().batch(160),
+            options().batch_all(160),
             &[SUM, COUNT],
             Some(("WARN", 124, 160)),
         ),
-        (options().batch(300), &[SLICES], Some(("WARN", 200, 300))),
+        (
+            options().batch_all(300),
+            &[SLICES],
+            Some(("WARN", 200, 300)),
+        ),
         (options(), &[SLICES, SUM], None),
         (options(), &[SUM, COUNT], None),
     ];
@@ -278,7 +282,7 @@ mod slow {
     async fn connections_that_are_killed_in_batches_lose_and_repeat_no_effect() {
         let fixture = postgres().await;
         let ledger = Ledger::open(&fixture).await;
-        let options = options().concurrency(4).batch(16);
+        let options = options().concurrency(4).batch_all(16);
         let (subscriber, running) = ledger.consume(&fixture, options, &[SUM, COUNT]);
         let killer = PgPoolOptions::new()
             .max_connections(1)

@@ -156,7 +156,7 @@ pub async fn handled_batches<DB: TestDatabase + Stores<Account>>(fixture: Fixtur
         .iter()
         .map(|id| subscriber.deliver(&message(&paid(id, 1), id, 1)))
         .collect();
-    let in_batches = options().concurrency(1).batch(10);
+    let in_batches = options().concurrency(1).batch_all(10);
     let consumer = consumer(&fixture, &subscriber, &script, &[CREDIT]).with_options(in_batches);
     let running = Running::start(consumer);
     for answer in answers {

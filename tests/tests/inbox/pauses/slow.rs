@@ -71,7 +71,7 @@ async fn serve<DB: TestDatabase>(pool: Pool<DB>) {
         drop(subscriber.deliver(&tick(number)));
     }
     let consumer = Consumer::new(Outbox::new("test", pool), subscriber)
-        .with_options(options().lease(Duration::from_secs(6)).batch(4))
+        .with_options(options().lease(Duration::from_secs(6)).batch_all(4))
         .select_consumers(|name| name == COUNTER);
     consumer.run_until(std::future::pending()).await.unwrap();
 }

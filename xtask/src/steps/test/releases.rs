@@ -86,6 +86,11 @@ const UPGRADE_STEPS: &[[&str; 3]] = &[
         r#"children = "vehicle", unordered"#,
     ],
     [
+        "book/listings/tests/guides/throughput.rs",
+        ".batch(50)",
+        ".batch_size(50)",
+    ],
+    [
         "examples/ordering/src/buyer.rs",
         r#"children = "payment_methods""#,
         r#"children = "payment_methods", unordered"#,

@@ -10,11 +10,12 @@ use std::time::Duration;
 use futures_util::future::{join, join_all};
 use tokio::time::timeout;
 
-use super::{Dispatch, Pending};
+use super::{Dispatch, Pending, work_of};
 use crate::handler::USUAL_DURATION;
 use crate::inbox::admission::Work;
 use crate::inbox::limits::Permit;
 use crate::inbox::pipeline::recipients::Recipient;
+use crate::store::ParkReason;
 
 impl Dispatch<'_> {
     /// Returns `None` if the consumer stops before all recipients have finished. Ends early if the message is withdrawn.
@@ -46,8 +47,8 @@ impl Dispatch<'_> {
     /// Whether a recipient needs an external call. That is unknown for the consumer of another program.
     fn may_be_call(&self, pending: &Pending) -> bool {
         matches!(
-            self.work(pending).1,
-            Work::BeforeCall | Work::WithoutHandler
+            work_of(self.way(pending)),
+            Work::Parking(ParkReason::NeedsCall | ParkReason::RateLimit | ParkReason::NoHandler)
         )
     }
 
@@ -56,11 +57,8 @@ impl Dispatch<'_> {
         let Some(last_call) = pending.iter().rposition(|one| self.may_be_call(one)) else {
             return VecDeque::new();
         };
-        let is_quick = |one: &Pending| {
-            let (consumer, work) = self.work(one);
-            self.duration(one) == Some(USUAL_DURATION)
-                && !self.attempts.admission.must_wait(consumer, work)
-        };
+        let is_quick =
+            |one: &Pending| self.duration(one) == Some(USUAL_DURATION) && !self.must_wait(one);
         let later = pending.split_off(last_call);
         let (awaited, others) = pending.drain(..).partition::<VecDeque<_>, _>(is_quick);
         pending.extend(others.into_iter().chain(later));
@@ -89,11 +87,10 @@ impl Dispatch<'_> {
     /// Prefers a recipient that need not wait, so that a busy consumer does not delay the others. Those that only park the
     /// message come first, and handlers that have set a long timeout last.
     pub(super) fn take_next(&self, pending: &mut VecDeque<Pending>) -> Option<Pending> {
-        let is_ready = |(_, one): &(_, &Pending)| {
-            let (consumer, work) = self.work(one);
-            pending.len() == 1
-                || one.not_before.is_none() && !self.attempts.admission.must_wait(consumer, work)
-        };
+        if pending.len() == 1 {
+            return pending.pop_front();
+        }
+        let is_ready = |(_, one): &(_, &Pending)| one.not_before.is_none() && !self.must_wait(one);
         let next = pending
             .iter()
             .enumerate()
@@ -104,7 +101,7 @@ impl Dispatch<'_> {
 
     /// The longest time for which a recipient is expected to run. `None` if it only parks the message.
     fn duration(&self, pending: &Pending) -> Option<Duration> {
-        match (&pending.recipient, self.work(pending).1) {
+        match (&pending.recipient, work_of(self.way(pending))) {
             (Recipient::Own(handler), Work::Ordinary) => {
                 Some(handler.registration.own_timeout().max(USUAL_DURATION))
             }

@@ -11,6 +11,7 @@
 mod log;
 mod probes;
 mod problems;
+mod reason;
 #[cfg(feature = "axum")]
 mod services;
 
@@ -27,6 +28,7 @@ use self::log::{Line, ProblemLog, Report};
 pub(crate) use probes::{DATABASE, Milestone};
 pub use probes::{Liveness, Readiness};
 pub(crate) use problems::Problems;
+pub(crate) use reason::HealthReason;
 #[cfg(feature = "axum")]
 pub(crate) use services::ServicesHealth;
 
@@ -107,7 +109,7 @@ pub struct HealthHandle {
 #[derive(Debug, Default)]
 struct State {
     /// The problems, by part.
-    problems: BTreeMap<String, String>,
+    problems: BTreeMap<String, HealthReason>,
     log: ProblemLog,
     /// The parts whose problems `outbox status` reads from the tables.
     in_tables: BTreeSet<String>,
@@ -134,7 +136,10 @@ impl HealthHandle {
     /// The current health.
     pub fn get(&self) -> Health {
         let state = self.state.borrow();
-        let reasons = grouped(state.failed_start.iter().chain(state.problems.values()));
+        let problems = grouped(state.problems.values())
+            .into_iter()
+            .map(|one| one.to_string());
+        let reasons = Vec::from_iter(state.failed_start.iter().cloned().chain(problems));
         if reasons.is_empty() {
             Health::Healthy
         } else {
@@ -164,26 +169,23 @@ impl HealthHandle {
     }
 
     /// Reports a problem of `part`, also to the log. It replaces an earlier problem of the same part.
-    ///
-    /// A remedy follows a semicolon, and begins with a verb that `split_remedy` in `store/stored_texts/` knows.
-    /// Otherwise, `outbox status` shows it as a part of the problem.
-    pub(crate) fn degrade(&self, part: &str, reason: impl Into<String>) {
+    pub(crate) fn degrade(&self, part: &str, reason: impl Into<HealthReason>) {
         self.degrade_at(Level::WARN, part, reason.into());
     }
 
     /// Like [`degrade`](Self::degrade), with an ERROR in the log.
-    pub(crate) fn alarm(&self, part: &str, reason: String) {
-        self.degrade_at(Level::ERROR, part, reason);
+    pub(crate) fn alarm(&self, part: &str, reason: impl Into<HealthReason>) {
+        self.degrade_at(Level::ERROR, part, reason.into());
     }
 
-    fn degrade_at(&self, level: Level, part: &str, reason: String) {
+    fn degrade_at(&self, level: Level, part: &str, reason: HealthReason) {
         self.change(|state, lines| {
             let report = match state.problems.insert(part.to_owned(), reason.clone()) {
                 Some(before) if before == reason => return false,
                 Some(_) => Report::Changes,
                 None => Report::Begins,
             };
-            lines.extend(state.log.report(part, report, level, reason));
+            lines.extend(state.log.report(part, report, level, reason.to_string()));
             true
         });
     }
@@ -218,18 +220,23 @@ impl HealthHandle {
 
     /// Like [`degrade`](Self::degrade), for a problem that `outbox status` reads from the tables. It is not stored with
     /// the lease, where it would outlast its repair.
-    pub(crate) fn degrade_from_tables(&self, part: &str, reason: impl Into<String>) {
+    pub(crate) fn degrade_from_tables(&self, part: &str, reason: impl Into<HealthReason>) {
         self.state
             .send_if_modified(|state| state.in_tables.insert(part.to_owned()));
         self.degrade(part, reason);
     }
 
-    /// The problems that only this process knows, one in each line. Their number and length are limited.
-    pub(crate) fn reasons_for_lease(&self) -> String {
+    /// The problems that only this process knows. Their number and length are limited.
+    pub(crate) fn reasons_for_lease(&self) -> Vec<HealthReason> {
         let state = self.state.borrow();
         let problems = state.problems.iter();
         let own = problems.filter(|(part, _)| !state.in_tables.contains(*part));
-        limited(grouped(own.map(|(_, reason)| reason))).join("\n")
+        let all = grouped(own.map(|(_, reason)| reason));
+        limited(all, |reason| HealthReason {
+            problem: shortened(&reason.problem),
+            remedy: reason.remedy.as_deref().map(shortened),
+            ..reason
+        })
     }
 
     /// Removes the problem of `part`, and logs that it is resolved.
@@ -260,39 +267,42 @@ impl fmt::Debug for HealthHandle {
 }
 
 /// Groups equal reasons, so that the same problem of many partitions does not hide other problems.
-fn grouped<'a>(reasons: impl Iterator<Item = &'a String>) -> Vec<String> {
-    let mut groups: Vec<(&str, usize)> = Vec::new();
+fn grouped<'a>(reasons: impl Iterator<Item = &'a HealthReason>) -> Vec<HealthReason> {
+    let mut groups: Vec<(&HealthReason, usize)> = Vec::new();
     let mut indexes = HashMap::new();
     for reason in reasons {
-        let index = *indexes.entry(reason.as_str()).or_insert(groups.len());
+        let index = *indexes.entry(reason).or_insert(groups.len());
         match groups.get_mut(index) {
             Some((_, times)) => *times += 1,
             None => groups.push((reason, 1)),
         }
     }
-    let texts = groups.into_iter().map(|(reason, times)| match times {
-        1 => reason.to_owned(),
-        _ => format!("{reason} ({times} times)"),
+    let counted = groups.into_iter().map(|(reason, times)| match times {
+        1 => reason.clone(),
+        _ => HealthReason {
+            problem: format!("{} ({times} times)", reason.problem),
+            ..reason.clone()
+        },
     });
-    texts.collect()
+    counted.collect()
 }
 
-/// Limits the number and the length of the reasons for a probe's response or a lease, and removes control characters.
-fn limited(reasons: Vec<String>) -> Vec<String> {
+/// Limits the number of the reasons for a probe's response or a lease, and shortens each.
+fn limited<R: From<String>>(reasons: Vec<R>, shorten: impl Fn(R) -> R) -> Vec<R> {
     let more = reasons.len().saturating_sub(MAX_REASONS);
-    let mut limited: Vec<String> = reasons
-        .into_iter()
-        .take(MAX_REASONS)
-        .map(|reason| {
-            let printable = |c: char| if c.is_control() { ' ' } else { c };
-            let chars = reason.chars().take(MAX_REASON_CHARS);
-            chars.map(printable).collect()
-        })
-        .collect();
-    if more > 0 {
-        limited.push(format!("and {more} more"));
-    }
-    limited
+    let rest = (more > 0).then(|| format!("and {more} more").into());
+    let first = reasons.into_iter().take(MAX_REASONS);
+    first.map(shorten).chain(rest).collect()
+}
+
+fn for_probe(reasons: Vec<String>) -> Vec<String> {
+    limited(reasons, |reason| shortened(&reason))
+}
+
+/// Limits the length of a text, and removes control characters.
+fn shortened(text: &str) -> String {
+    let printable = |c: char| if c.is_control() { ' ' } else { c };
+    text.chars().take(MAX_REASON_CHARS).map(printable).collect()
 }
 
 #[cfg(test)]

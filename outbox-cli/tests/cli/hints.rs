@@ -122,19 +122,20 @@ async fn a_reason_of_the_health_keeps_its_own_remedy<DB: TestDatabase>(fixture: 
     fixture
         .add_lease("relay", std::time::Duration::from_secs(3600))
         .await;
-    let health = "UPDATE outbox_lease SET process = 'app:1',
-        health = 'the relay has stopped: the ids have CACHE 20; ALTER SEQUENCE ids CACHE 1;\nthe broker is down; retrying'";
-    fixture.run_sql(health).await;
-    let status = fixture.outbox.status().await.unwrap();
-    let findings = status.findings(std::time::Duration::MAX);
-    let remedies = Vec::from_iter(findings.iter().map(|one| (&*one.code, &*one.remedy)));
-    assert_eq!(
-        remedies,
-        [
-            ("relay_stopped", "ALTER SEQUENCE ids CACHE 1;"),
-            ("degraded", "read the log of app:1")
-        ]
-    );
+    // Version 0.1.28 stores only the lines.
+    let lines = "process = 'app:1', health = 'the relay has stopped: CACHE 20; use 1\nno broker'";
+    let fields = r#"health_reasons = '[{"critical_code": "relay_stopped", "problem": "CACHE 20", "remedy": "use 1"},
+        {"problem": "no broker"}]'"#;
+    let log = "read the log of app:1";
+    for (change, remedy) in [(lines, log), (fields, "use 1")] {
+        fixture
+            .run_sql(&format!("UPDATE outbox_lease SET {change}"))
+            .await;
+        let status = fixture.outbox.status().await.unwrap();
+        let findings = status.findings(std::time::Duration::MAX);
+        let remedies = Vec::from_iter(findings.iter().map(|one| (&*one.code, &*one.remedy)));
+        assert_eq!(remedies, [("relay_stopped", remedy), ("degraded", log)]);
+    }
 }
 
 /// Waits until the first dead letter has this next step, which the command must show instead of a requeue.

@@ -79,7 +79,8 @@ impl Lease {
         let reasons = health.reasons_for_lease();
         let health = HealthReport {
             process: &PROCESS,
-            reasons: &reasons,
+            lines: &Vec::from_iter(reasons.iter().map(ToString::to_string)).join("\n"),
+            reasons: &serde_json::json!(reasons).to_string(),
         };
         let renew = async {
             let renewal = store

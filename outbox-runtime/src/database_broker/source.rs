@@ -14,7 +14,7 @@ use super::feed::{Feed, Wanted};
 use super::limits::{ACTIVE_FOR, TIMEOUT};
 use crate::broker::Subscription;
 use crate::coordination::incidents::LogCheck;
-use crate::coordination::incidents::log_check::{Verdict, verdict};
+use crate::coordination::incidents::log_check::{LogVerdict, verdict};
 use crate::lock::lock;
 use crate::service::{Service, store_read};
 use crate::store::{
@@ -227,7 +227,7 @@ impl Source {
     /// Like [`inspect`](Self::inspect), but also fails if ids are used again. The relay of the outbox repairs that.
     pub(super) async fn check(&self, anchor: Anchor) -> Result<LogCheck, Error> {
         let check = self.inspect(anchor).await?;
-        if check.state.incident.is_some() || verdict(&check.state) != Verdict::Intact {
+        if check.state.incident.is_some() || verdict(&check.state) != LogVerdict::Intact {
             let reason = "its ids are used again; run `outbox status` for that service, which names the repair";
             return Err(self.service.unreadable(reason));
         }

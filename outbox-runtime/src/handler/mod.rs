@@ -6,14 +6,14 @@ mod call_error;
 mod failure;
 mod failure_event;
 mod handled_events;
-mod job;
+mod long_work;
 mod raised_events;
 mod registration;
 #[cfg(feature = "sequences")]
 mod sequence;
 mod state;
 
-pub(crate) use self::job::USUAL_DURATION;
+pub(crate) use self::long_work::USUAL_DURATION;
 pub use crate::domain::EventDecoder;
 pub use crate::store::AggregateRegistration;
 pub use batch::{BatchCall, BatchEntry};

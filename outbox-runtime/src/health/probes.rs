@@ -5,7 +5,7 @@ use serde::Serialize;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use super::{Health, HealthHandle, State, limited};
+use super::{Health, HealthHandle, State, for_probe};
 
 /// The default of [`App::stuck_after`](crate::app::App::stuck_after).
 const STUCK_AFTER: Duration = Duration::from_secs(300);
@@ -152,7 +152,7 @@ impl HealthHandle {
             return Liveness::Alive;
         }
         Liveness::Stuck {
-            reasons: limited(reasons),
+            reasons: for_probe(reasons),
         }
     }
 
@@ -168,13 +168,13 @@ impl HealthHandle {
         };
         if !unready.is_empty() {
             return Readiness::NotReady {
-                reasons: limited(unready),
+                reasons: for_probe(unready),
             };
         }
         match self.get() {
             Health::Healthy => Readiness::Ready,
             Health::Degraded { reasons } => Readiness::Degraded {
-                reasons: limited(reasons),
+                reasons: for_probe(reasons),
             },
         }
     }

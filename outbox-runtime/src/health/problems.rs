@@ -1,14 +1,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
 
-use super::HealthHandle;
+use super::{HealthHandle, HealthReason};
 use crate::lock::lock;
 
 /// The problems that one task reports. Dropping it removes them from the health, without logging them as resolved.
 pub(crate) struct Problems {
     health: HealthHandle,
     parts: Mutex<BTreeSet<String>>,
-    degrade: fn(&HealthHandle, &str, String),
+    degrade: fn(&HealthHandle, &str, HealthReason),
 }
 
 impl Problems {
@@ -28,7 +28,7 @@ impl Problems {
     }
 
     /// Reports the problem of a part, or that it has none.
-    pub(crate) fn set(&self, part: &str, reason: Option<String>) {
+    pub(crate) fn set(&self, part: &str, reason: Option<HealthReason>) {
         let mut parts = lock(&self.parts);
         if let Some(reason) = reason {
             parts.insert(part.to_owned());
@@ -47,7 +47,7 @@ impl Problems {
         all.extend(
             current
                 .into_iter()
-                .map(|(part, reason)| (part, Some(reason))),
+                .map(|(part, reason)| (part, Some(reason.into()))),
         );
         for (part, reason) in all {
             self.set(&part, reason);

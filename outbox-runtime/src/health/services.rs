@@ -1,4 +1,4 @@
-use super::{HealthHandle, Liveness, Readiness, limited};
+use super::{HealthHandle, Liveness, Readiness, for_probe};
 
 /// The health of several services in one process. Each probe has the worst state of any of them.
 #[derive(Debug)]
@@ -34,7 +34,7 @@ impl ServicesHealth {
             let reasons = of(health).into_iter();
             reasons.map(move |reason| format!("{name}: {reason}"))
         });
-        Some(limited(named.collect())).filter(|reasons| !reasons.is_empty())
+        Some(for_probe(named.collect())).filter(|reasons| !reasons.is_empty())
     }
 }
 

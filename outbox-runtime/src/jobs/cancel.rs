@@ -73,11 +73,11 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         }
         let savepoint = self.savepoint().await?;
         let connection = self.begin_step().await?;
-        let limited = store.limit_lock_waits(connection, true);
+        let limited = store.limit_cancel_waits(connection, true);
         limited.await.map_err(failed())?;
         let written = write(store, connection, job, call, &stored).await;
         // MySQL needs it after each result. On PostgreSQL it can fail, and then the rollback restores the limit.
-        let restored = store.limit_lock_waits(connection, false).await;
+        let restored = store.limit_cancel_waits(connection, false).await;
         let written = match written {
             Ok(Some(_)) => restored.and(written),
             written => written,
@@ -161,11 +161,11 @@ async fn write(
             Err(sqlx::Error::RowNotFound) => return Ok(None),
             row => row?,
         };
-        let is_job = call.is_some_and(|call| call.is_job() && call.name == row.name);
+        let is_repeatable = call.is_some_and(|call| call.is_repeatable() && call.name == row.name);
         has_begun = match row.state {
             // A long job can fail with `not_sent` after a part of its work.
-            CallState::NotSent => is_job && row.attempts > 0,
-            CallState::Running | CallState::Unknown if is_job => true,
+            CallState::NotSent => is_repeatable && row.attempts > 0,
+            CallState::Running | CallState::Unknown if is_repeatable => true,
             _ => return Ok(None),
         };
         // The next event of its aggregate waits until the worker has stopped the request, or its claim has ended.

@@ -1,3 +1,7 @@
+//! The ids that were missing in a read, and the transactions that could still write them.
+//!
+//! A transaction takes its id before it commits, so a higher id can be visible first. No position passes an open gap.
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::ranges::Ranges;

@@ -286,7 +286,7 @@ mod tests {
     fn a_position_ends_before_the_first_unfinished_event() {
         let mut shards = Shards::default();
         shards.add(lease(1, 7, 10));
-        assert!(!shards.read(1, 10), "published before the claim");
+        assert!(!shards.read(1, 10), "published before it was acquired");
         for id in [11, 12, 13] {
             assert!(shards.read(1, id));
         }

@@ -10,7 +10,7 @@ use tracing::Level;
 use super::declared::{self, Declared};
 use super::ticks::{self, RAISING};
 use crate::error::error_text;
-use crate::health::HealthHandle;
+use crate::health::{HealthHandle, HealthReason};
 use crate::service::{Service, store_read};
 use crate::store::{Error, OVERDUE_AFTER, RecurringState};
 use crate::task::Task;
@@ -108,14 +108,21 @@ impl RecurringTask {
                 .is_some_and(|since| state.now - since > DEPLOYMENT)
         };
         let reason = if state.has_invalid {
-            "a schedule can't be evaluated, so it raises no events; run `outbox schedules list`"
-                .to_owned()
+            HealthReason::new(
+                "a schedule can't be evaluated, so it raises no events",
+                "run `outbox schedules list`",
+            )
         } else if is_overdue {
-            "a schedule is overdue, because its row is locked; end the transaction that has changed it".to_owned()
+            HealthReason::new(
+                "a schedule is overdue, because its row is locked",
+                "end the transaction that has changed it",
+            )
         } else if let Some(Declared { name, .. }) = self.declared.iter().find(is_contested) {
-            format!(
-                "other instances have had another definition of the schedule {name} for an hour, and theirs applies; \
-                 end the old instances, or give all instances the same expression and event"
+            HealthReason::new(
+                format!(
+                    "other instances have had another definition of the schedule {name} for an hour, and theirs applies"
+                ),
+                "end the old instances, or give all instances the same expression and event",
             )
         } else {
             return self.health.recover(SCHEDULES);

@@ -262,7 +262,7 @@ impl Engine {
             cursor = cursor.min(lease.position);
         }
         if !new.is_empty() {
-            tracing::debug!(shards = new.len(), from = cursor, "claimed shards");
+            tracing::debug!(shards = new.len(), from = cursor, "acquired shards");
             let metrics = self.context.service.metrics();
             metrics.add(&LEASE_CHANGES, &[("change", "claimed")], new.len() as u64);
             self.log.cursors.add(new, cursor);

@@ -10,6 +10,7 @@ use super::source::in_process::{Plan, Subscribers, UPDATING};
 use crate::coordination::broker::{BrokerRecord, COMPARING};
 use crate::coordination::lease::{Lease, fair_portion};
 use crate::domain::{SHARDS, Shard};
+use crate::health::HealthReason;
 use crate::log_reader::{PeriodicTask, Shards};
 use crate::service::{store_read, store_write};
 use crate::store::{Error, Renewal, ShardLease, ShardSet, Signal, UsedList};
@@ -265,7 +266,7 @@ impl Leases {
             next_end = Some(Duration::ZERO);
         } else if let wanted @ 1.. = portion.saturating_sub(new.len()) {
             let acquiring = self.acquire(context, wanted);
-            new.extend(self.lease.in_time("claiming shards", acquiring).await?);
+            new.extend(self.lease.in_time("acquiring shards", acquiring).await?);
             // A relay that stands by does not count, and may still be releasing its shards.
             let others = renewal.others.max(usize::from(next_end.is_some()));
             check_shards_exist(context, new.len(), others);
@@ -287,7 +288,7 @@ impl Leases {
     async fn acquire(&self, context: &Context, most: usize) -> Result<Vec<ShardLease>, Error> {
         store_write!(
             context.service,
-            "claiming shards",
+            "acquiring shards",
             acquire_shards(context.instance, most)
         )
     }
@@ -355,9 +356,11 @@ fn must_poll(context: &Context, shards: &Shards) -> bool {
 fn check_shards_exist(context: &Context, owned: usize, others: usize) {
     const SHARDS_MISSING: &str = "the relay's shards";
     if owned == 0 && others == 0 {
-        let text = "no shard is free although no other relay runs; check that the table outbox_shard has 64 \
-                    rows (0 to 63)";
-        context.health.degrade(SHARDS_MISSING, text.to_owned());
+        let problem = "no shard is free although no other relay runs";
+        let remedy = "check that the table outbox_shard has 64 rows (0 to 63)";
+        context
+            .health
+            .degrade(SHARDS_MISSING, HealthReason::new(problem, remedy));
     } else {
         context.health.recover(SHARDS_MISSING);
     }

@@ -2,6 +2,7 @@ use tokio::time::Instant;
 
 use super::context::Context;
 use crate::coordination::incidents::{IncidentKind, LogCheck};
+use crate::health::HealthReason;
 use crate::log_reader::PeriodicTask;
 use crate::store::stored_texts::RELAY_STOPPED;
 use crate::store::{Anchor, Error};
@@ -48,19 +49,23 @@ impl RestoreCheck {
             IncidentKind::ReusedIds,
             check.state.incident.as_deref(),
         );
-        let settings = check.settings.iter().map(|setting| {
-            let effect = if setting.is_critical {
-                RELAY_STOPPED
-            } else {
-                ""
-            };
-            format!("{effect}{}", setting.describe())
-        });
-        let text = Vec::from_iter(settings).join(" ");
-        if text.is_empty() {
-            health.recover(SETTINGS);
-        } else {
-            health.alarm(SETTINGS, text);
+        if check.settings.is_empty() {
+            return health.recover(SETTINGS);
         }
+        let is_stopped = check.settings.iter().any(|setting| setting.is_critical);
+        let effect = if is_stopped { RELAY_STOPPED } else { "" };
+        let settings = check
+            .settings
+            .iter()
+            .map(|one| (&*one.problem, &*one.remedy));
+        let (problems, remedies): (Vec<_>, Vec<_>) = settings.unzip();
+        let reason = HealthReason {
+            critical_code: is_stopped.then(|| "relay_stopped".to_owned()),
+            ..HealthReason::new(
+                format!("{effect}{}", problems.join("; ")),
+                remedies.join(" "),
+            )
+        };
+        health.alarm(SETTINGS, reason);
     }
 }

@@ -205,7 +205,7 @@ impl Service {
         let calls = BTreeSet::from_iter(runs.iter().filter_map(|(_, run)| run.call));
         let text = match self.reached_limit() {
             _ if !is_timeout => return error,
-            Some(limit) => format!("timed out while {limit}"),
+            Some(limit) => format!("timed out while {limit}; {}", Self::LIMIT_REMEDY),
             None if calls.is_empty() || self.store.has_free_connection() => return error,
             None => format!(
                 "all {} connections of the pool are in use while external calls run ({}); increase the pool, or reduce \

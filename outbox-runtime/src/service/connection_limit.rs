@@ -20,12 +20,13 @@ const PROBE_PAUSE: Duration = Duration::from_secs(4);
 const REFUSED_FOR: Duration = Duration::from_secs(15);
 
 impl Service {
+    pub(crate) const LIMIT_REMEDY: &str = "reduce the pools or the number of instances, or raise `max_connections` or the limit of the role or database";
+
     /// The problem and its remedy, if the server has recently refused a connection because of a limit.
     pub(crate) fn reached_limit(&self) -> Option<String> {
         let (at, answer) = lock(&self.pool_state.refusal).clone()?;
         (at.elapsed() < REFUSED_FOR).then_some(format!(
-            "the database has reached a connection limit ({answer}); reduce the pools or the number of instances, or \
-             raise `max_connections` or the limit of the role or database"
+            "the database has reached a connection limit ({answer})"
         ))
     }
 
@@ -38,7 +39,7 @@ impl Service {
             _ => return,
         };
         if let Some(limit) = self.reached_limit().filter(|_| !was_full) {
-            tracing::warn!(parent: None, "{limit}");
+            tracing::warn!(parent: None, "{limit}; {}", Self::LIMIT_REMEDY);
         }
     }
 

@@ -75,8 +75,8 @@ impl Setup {
         let declared = self.declared.iter().flatten();
         let types = BTreeSet::from_iter(declared.map(|one| one.event.event_type.as_str()));
         let refusing = HandlerRegistration::all().filter(|one| {
-            let is_job = types.contains(one.event_type) && (self.selection)(one);
-            is_job && one.needs_tenant && self.service.tenants.is_some()
+            let gets_ticks = types.contains(one.event_type) && (self.selection)(one);
+            gets_ticks && one.needs_tenant && self.service.tenants.is_some()
         });
         let refusing = refusing.map(|one| Problem::at(one.file, one.line, one.refusal_of_ticks()));
         problems.cloned().chain(refusing).collect()

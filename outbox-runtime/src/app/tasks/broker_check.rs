@@ -1,6 +1,6 @@
 //! Reports settings of the broker with which messages are lost or stuck.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use tracing::debug;
 
 use crate::broker::{Publisher, Subscriber};
 use crate::error::error_text;
-use crate::health::HealthHandle;
+use crate::health::{HealthHandle, HealthReason};
 use crate::store::Error;
 use crate::task::Task;
 
@@ -75,14 +75,14 @@ impl Task for SettingsCheck {
         match timeout(TIMEOUT, check).await {
             Ok(Ok(check)) => {
                 let critical = check.findings.into_iter().filter(|it| it.is_critical);
-                let found: BTreeSet<_> = critical
-                    .map(|it| format!("{}; {}", it.problem, it.remedy))
-                    .collect();
+                let found = BTreeMap::from_iter(critical.map(|it| (it.problem, it.remedy)));
                 if found.is_empty() {
                     self.health.recover(&part);
                     self.interval = INTERVAL;
                 } else {
-                    self.health.alarm(&part, Vec::from_iter(found).join("; "));
+                    let (problems, remedies): (Vec<_>, Vec<_>) = found.into_iter().unzip();
+                    let reason = HealthReason::new(problems.join("; "), remedies.join("; "));
+                    self.health.alarm(&part, reason);
                     self.interval = SHORT_INTERVAL;
                 }
             }

@@ -4,7 +4,7 @@ use async_trait::async_trait;
 use tokio::time::timeout;
 
 use crate::error::error_text;
-use crate::health::{DATABASE, HealthHandle, Problems};
+use crate::health::{DATABASE, HealthHandle, HealthReason, Problems};
 use crate::service::Service;
 use crate::store::Error;
 use crate::task::Task;
@@ -32,7 +32,9 @@ impl Task for DatabaseCheck {
     async fn tick(&mut self) -> Result<Duration, Error> {
         let Self(service, health, problems) = &*self;
         let answer = timeout(TIMEOUT, ping(service)).await;
-        let limit = service.reached_limit();
+        let limit = service
+            .reached_limit()
+            .map(|problem| HealthReason::new(problem, Service::LIMIT_REMEDY));
         problems.set("the connection limit", limit.clone());
         let reason = match answer {
             Ok(Ok(())) => {
@@ -44,7 +46,7 @@ impl Task for DatabaseCheck {
                 "the database can't be reached: {}",
                 error_text::of_error(&error)
             ),
-            Err(_) => limit.unwrap_or(format!(
+            Err(_) => limit.map(|reason| reason.to_string()).unwrap_or(format!(
                 "the database did not respond within {} s, or the pool had no free connection",
                 TIMEOUT.as_secs()
             )),

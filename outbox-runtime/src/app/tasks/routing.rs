@@ -9,7 +9,7 @@ use tracing::{debug, warn};
 use crate::broker::Routing;
 use crate::coordination::incidents::IncidentKind;
 use crate::error::error_text;
-use crate::health::HealthHandle;
+use crate::health::{HealthHandle, HealthReason};
 use crate::service::{Service, store_write};
 use crate::store::{Backend, Error};
 use crate::task::Task;
@@ -69,10 +69,10 @@ impl Service {
             return Ok(());
         };
         let problem = format!(
-            "another instance publishes to ({other}) instead of ({own}), so consumers miss events; give all \
-             instances the same options, and republish the events"
+            "another instance publishes to ({other}) instead of ({own}), so consumers miss events"
         );
-        health.alarm(ROUTING, problem);
+        let remedy = "give all instances the same options, and republish the events";
+        health.alarm(ROUTING, HealthReason::new(problem, remedy));
         self.write_routing("app", own).await
     }
 

@@ -24,7 +24,7 @@ const CHECKING: &str = "checking the positions of the outbox";
 const STORE_TIMEOUT: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Verdict {
+pub(crate) enum LogVerdict {
     Intact,
     /// Ids are used again, and all rows are new. Publishing all of them repeats nothing.
     Replaced,
@@ -32,7 +32,7 @@ pub(crate) enum Verdict {
     Doubtful,
 }
 
-impl Verdict {
+impl LogVerdict {
     pub(crate) const fn detail(self) -> Option<&'static str> {
         match self {
             Self::Intact => None,
@@ -46,17 +46,17 @@ impl Verdict {
     }
 }
 
-pub(crate) fn verdict(state: &LogState) -> Verdict {
+pub(crate) fn verdict(state: &LogState) -> LogVerdict {
     let subscriptions = state.subscriptions.iter().map(|(_, partition)| partition);
     let positions = state.shards.iter().chain(subscriptions);
     if !positions.clone().any(|one| has_reused_ids(state, one)) {
-        return Verdict::Intact;
+        return LogVerdict::Intact;
     }
     let mut stored = positions.filter_map(|one| one.stored);
     let has_old_row = stored.any(|anchor| anchor.is_same == Some(true));
     match !has_old_row && (state.first_id.is_none() || state.is_first_new) {
-        true => Verdict::Replaced,
-        false => Verdict::Doubtful,
+        true => LogVerdict::Replaced,
+        false => LogVerdict::Doubtful,
     }
 }
 
@@ -117,7 +117,7 @@ impl Service {
             mut state,
             settings,
         } = self.inspect_log(anchor).await?;
-        if state.incident.is_none() && verdict(&state) != Verdict::Intact {
+        if state.incident.is_none() && verdict(&state) != LogVerdict::Intact {
             let sees_all = !settings
                 .iter()
                 .any(|one| one.is_critical && one.code == "row_security");
@@ -134,9 +134,9 @@ impl Service {
         // Another instance may have been faster.
         let state = self.log_state(connection, anchor).await?;
         match verdict(&state) {
-            Verdict::Intact => return Ok(state),
+            LogVerdict::Intact => return Ok(state),
             _ if state.incident.is_some() => return Ok(state),
-            Verdict::Replaced if sees_all => {
+            LogVerdict::Replaced if sees_all => {
                 let rewound = store.rewind(connection, 0).await;
                 rewound.map_err(Error::database(CHECKING))?;
                 tracing::warn!(
@@ -144,8 +144,8 @@ impl Service {
                     "the ids of the outbox have started again; all its events are published"
                 );
             }
-            Verdict::Replaced | Verdict::Doubtful => {
-                let detail = Verdict::Doubtful.detail().unwrap_or_default();
+            LogVerdict::Replaced | LogVerdict::Doubtful => {
+                let detail = LogVerdict::Doubtful.detail().unwrap_or_default();
                 self.open_incident_on(connection, IncidentKind::ReusedIds, detail)
                     .await?;
             }
@@ -173,7 +173,7 @@ impl Service {
             let state = self
                 .log_state(&mut *self.connection().await?, Anchor::default())
                 .await?;
-            if state.incident.is_none() && verdict(&state) == Verdict::Doubtful {
+            if state.incident.is_none() && verdict(&state) == LogVerdict::Doubtful {
                 self.repair_log(Anchor::default(), false).await?;
             }
             Ok::<_, Error>(())
@@ -195,7 +195,7 @@ impl Service {
                 .await?
                 .open_detail()
             {
-                let reason = self.describe_incident(kind, detail);
+                let reason = self.describe_incident(kind, detail).to_string();
                 return Err(Error::DoubtfulPositions { reason });
             }
         }
@@ -252,7 +252,7 @@ mod tests {
             let rows = ids.iter().map(|&id| (id, id > POSITION)).collect();
             for (last_assigned, is_outdated) in [(None, false), (Some(6), false), (Some(6), true)] {
                 let found = verdict(&state(&rows, last_assigned, is_outdated));
-                assert_eq!(found, Verdict::Intact, "{ids:?}");
+                assert_eq!(found, LogVerdict::Intact, "{ids:?}");
             }
         }
     }
@@ -263,7 +263,7 @@ mod tests {
             let rows = ids.iter().map(|&id| (id, true)).collect();
             assert_eq!(
                 verdict(&state(&rows, None, false)),
-                Verdict::Replaced,
+                LogVerdict::Replaced,
                 "{ids:?}"
             );
         }
@@ -274,12 +274,12 @@ mod tests {
         let restored = BTreeMap::from([(1, false), (2, false), (3, true)]);
         assert_eq!(
             verdict(&state(&restored, Some(3), false)),
-            Verdict::Doubtful
+            LogVerdict::Doubtful
         );
         let below_old_rows = BTreeMap::from([(1, true), (4, false)]);
         assert_eq!(
             verdict(&state(&below_old_rows, Some(1), false)),
-            Verdict::Doubtful
+            LogVerdict::Doubtful
         );
     }
 }

@@ -19,7 +19,7 @@ use serde::Serialize;
 pub(crate) use log_check::LogCheck;
 pub(crate) use replay::Replay;
 
-use crate::health::HealthHandle;
+use crate::health::{HealthHandle, HealthReason};
 use crate::service::{Service, store_write};
 use crate::store::marks::IncidentMark;
 use crate::store::{Error, IncidentRow, Session};
@@ -201,8 +201,8 @@ impl Service {
         )
     }
 
-    pub(crate) fn describe_incident(&self, kind: IncidentKind, detail: &str) -> String {
-        format!("{detail}; {}", kind.remedy(self.name()))
+    pub(crate) fn describe_incident(&self, kind: IncidentKind, detail: &str) -> HealthReason {
+        HealthReason::new(detail, kind.remedy(self.name()))
     }
 
     /// Degrades the health while the incident is open.
@@ -217,21 +217,6 @@ impl Service {
                 health.degrade_from_tables(kind.as_str(), self.describe_incident(kind, detail))
             }
             None => health.recover(kind.as_str()),
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::store::stored_texts::split_remedy;
-
-    #[test]
-    fn the_remedy_of_each_incident_is_found() {
-        for kind in IncidentKind::ALL {
-            let remedy = kind.remedy("shop");
-            let reason = format!("detail; {remedy}");
-            assert_eq!(split_remedy(&reason), Some(("detail", &*remedy)));
         }
     }
 }

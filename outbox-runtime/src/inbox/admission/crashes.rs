@@ -24,7 +24,7 @@ use tracing::{Level, warn};
 use super::suspects::{Suspect, Suspects};
 use crate::domain::MessageId;
 use crate::error::error_text;
-use crate::health::Problems;
+use crate::health::{HealthReason, Problems};
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::limits::count_down;
@@ -271,7 +271,11 @@ impl CrashWatch {
         } else if let left @ 1.. = MAX_RUNS - runs + 1 {
             let reason = format!(
                 "message {message_id} of {name} was running when its process crashed or was killed, and becomes a \
-                 dead letter after {left} more; give a deployment a grace period above `shutdown_deadline`"
+                 dead letter after {left} more"
+            );
+            let reason = HealthReason::new(
+                reason,
+                "give a deployment a grace period above `shutdown_deadline`",
             );
             problems.set(&format!("suspect#{message_id} of {name}"), Some(reason));
         }

@@ -65,7 +65,7 @@ impl ReportedCircuits {
             let text = format!(
                 "{name} is open, because messages of several aggregates failed one after another; last error: {reason}"
             );
-            self.problems.set(&name, Some(text));
+            self.problems.set(&name, Some(text.into()));
             self.set_gauges(&circuits);
         }
     }

@@ -11,7 +11,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use crate::domain::{Chain, Metadata};
-use crate::health::HealthHandle;
+use crate::health::{HealthHandle, HealthReason};
 use crate::lock::lock;
 use crate::telemetry::metrics::{LOOP_MESSAGES, Metrics};
 
@@ -99,8 +99,7 @@ impl Loops {
         let mut reported = lock(&self.reported);
         if reported.insert(part.clone(), Instant::now()).is_none() {
             let reason = format!(
-                "handlers trigger themselves in a loop: {} -> {}; for example message {}; fix the handler, or increase \
-                 `loop_threshold` if you mean it",
+                "handlers trigger themselves in a loop: {} -> {}; for example message {}",
                 steps.join(" -> "),
                 steps
                     .first()
@@ -108,7 +107,9 @@ impl Loops {
                     .unwrap_or(event_type),
                 metadata.message_id
             );
-            self.health.degrade(&part, reason);
+            let remedy = "fix the handler, or increase `loop_threshold` if you mean it";
+            self.health
+                .degrade(&part, HealthReason::new(reason, remedy));
         }
     }
 

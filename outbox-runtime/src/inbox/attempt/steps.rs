@@ -28,7 +28,7 @@ use crate::inbox::handlers::Handler;
 use crate::inbox::incidents::ReplayCheck;
 use crate::inbox::keys::KeyedMessage;
 use crate::inbox::parking::Parking;
-use crate::inbox::prechecks::{AddedHandlers, Prechecks, Verdict};
+use crate::inbox::prechecks::{AddedHandlers, PrecheckVerdict, Prechecks};
 use crate::inbox::sharing::Sharing;
 use crate::service::{AfterCommit, WriteTransaction, dead_connection};
 use crate::store::{Error, MessageToPark, ParkReason, ParkResult, ReserveResult};
@@ -264,9 +264,9 @@ impl Attempts {
                 }
             }
             match row.is_new().then(|| verdicts.next()).flatten() {
-                Some(Verdict::Run(replacement)) => row.replacement = replacement,
-                Some(Verdict::Duplicate) | None => continue,
-                Some(Verdict::Dropped) => {
+                Some(PrecheckVerdict::Run(replacement)) => row.replacement = replacement,
+                Some(PrecheckVerdict::Duplicate) | None => continue,
+                Some(PrecheckVerdict::Dropped) => {
                     let released =
                         context
                             .store()

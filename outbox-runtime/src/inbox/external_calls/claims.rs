@@ -71,7 +71,7 @@ impl Claims {
 
     /// How long a new claim is valid.
     pub(super) fn lease(&self, call: &CallRegistration) -> Duration {
-        match call.is_job() {
+        match call.is_repeatable() {
             true => call.lease().min(self.duration),
             false => call.lease(),
         }
@@ -234,7 +234,7 @@ impl Claims {
         };
         leases
             .iter()
-            .filter(|one| one.1 == Role::Consumer.as_str())
+            .filter(|one| one.role == Role::Consumer.as_str())
             .count()
             <= 1
     }

@@ -1,11 +1,11 @@
 //! Reports the calls without an answer, and ends the jobs whose messages were discarded.
 //!
 //! A call with an unknown result can outlive its message, so the counts of parked messages don't show it. An operator must
-//! settle it, unless it is a job (`handler/job.rs`).
+//! settle it, unless it is a job (`handler/long_work.rs`).
 
 use std::time::Duration;
 
-use crate::health::Problems;
+use crate::health::{HealthReason, Problems};
 use crate::inbox::context::Context;
 use crate::service::store_read;
 use crate::store::{CallRow, CallState, Error};
@@ -64,18 +64,19 @@ impl UnsettledCalls {
             let is_on_time = |row: &CallRow| {
                 let is_running = row.state == CallState::Running
                     && (row.attempts > 1 || row.age <= call.timeout);
-                row.last_cause.is_none() && (is_running || call.is_job())
+                row.last_cause.is_none() && (is_running || call.is_repeatable())
             };
             let late = rows()
                 .filter(|row| !is_on_time(row))
                 .map(|row| row.age)
                 .max();
             let reason = late.filter(|&age| age >= MAX_HEALTHY_AGE).map(|age| {
-                format!(
+                let problem = format!(
                     "external call {name}: {running} running, {unknown} with an unknown result; the oldest was sent \
                      {} minutes ago",
                     age.as_secs() / 60
-                )
+                );
+                HealthReason::new(problem, "run `outbox calls list`")
             });
             self.problems
                 .set(&format!("unsettled external call {name}"), reason);
@@ -93,15 +94,15 @@ async fn read(context: &Context, after: i64) -> Result<Vec<CallRow>, Error> {
 
 /// Only the program with a call knows that it may be repeated. So this also follows the discards of other releases.
 async fn end_discarded(context: &Context, calls: &[CallRow]) -> Result<(), Error> {
-    let is_job = |name: &str| {
+    let is_repeatable = |name: &str| {
         context
             .handlers
             .calls()
-            .any(|call| call.name == name && call.is_job())
+            .any(|call| call.name == name && call.is_repeatable())
     };
     let unknown = calls
         .iter()
-        .filter(|row| row.state == CallState::Unknown && is_job(&row.name));
+        .filter(|row| row.state == CallState::Unknown && is_repeatable(&row.name));
     let mut ids = Vec::from_iter(unknown.map(|row| row.id));
     if ids.is_empty() {
         return Ok(());

@@ -94,7 +94,7 @@ impl PendingCall<'_> {
             }
         };
         let result = result.map_err(|mut failed| {
-            failed.failure.repeats_effect = failed.may_be_sent && self.call.is_job();
+            failed.failure.repeats_effect = failed.may_be_sent && self.call.is_repeatable();
             failed
         });
         let outcome = match &result {

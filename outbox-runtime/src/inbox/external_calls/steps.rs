@@ -35,7 +35,7 @@ use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::{KeyedMessage, key_of_parked};
 use crate::inbox::plan::{CallStep, Facts, Way, plan};
-use crate::inbox::prechecks::Verdict;
+use crate::inbox::prechecks::PrecheckVerdict;
 use crate::service::WriteTransaction;
 use crate::store::{DueLane, Error, FailureCode, NewAnswer, ParkReason, TakenMessage};
 use crate::unit_of_work::retry;
@@ -111,7 +111,7 @@ impl ExternalCalls {
         }
         let keyed = keyed.taken_from(&lane.lane, taken);
         let mut verdicts = self.attempts.prechecks.run(transaction, &[keyed]).await?;
-        let Some(Verdict::Run(replacement)) = verdicts.pop() else {
+        let Some(PrecheckVerdict::Run(replacement)) = verdicts.pop() else {
             // The attempt gets the same verdict, and finishes the message.
             return Ok(None);
         };
@@ -191,9 +191,9 @@ impl ExternalCalls {
         let context = &self.context;
         let mut held = self.claims.hold(pending.call, &claimed);
         let guard = match self.begin_request(&pending, &claimed).await {
-            // Other suspects come first. A failed attempt could be the job's last, so it is postponed instead. If its claim
-            // expires meanwhile, a job is safely repeated.
-            Ok(None) if pending.call.is_job() => {
+            // Other suspects come first. A failed attempt could be its last, so it is postponed instead. If its claim
+            // expires meanwhile, it is safely repeated.
+            Ok(None) if pending.call.is_repeatable() => {
                 Box::pin(self.claims.postpone(held)).await;
                 return Sent::Failed;
             }

@@ -54,7 +54,7 @@ struct Baseline {
 
 /// What the database knows about the acknowledged messages of a stream.
 #[derive(PartialEq, Eq)]
-enum Verdict {
+enum AckVerdict {
     AllKnown,
     Uncertain,
     Lost,
@@ -90,7 +90,7 @@ impl AckCheck {
         let has_new_handlers = !next.handlers.is_subset(&baseline.handlers);
         for found in streams {
             let verdict = self.judge(&found, Some(&baseline));
-            let is_lost = service.unless_lost(CHECKING, verdict).await? == Verdict::Lost;
+            let is_lost = service.unless_lost(CHECKING, verdict).await? == AckVerdict::Lost;
             if is_lost {
                 service.unless_lost(CHECKING, self.report(&found)).await?;
             }
@@ -129,7 +129,7 @@ impl AckCheck {
             for partition in partitions {
                 subscription.partition = partition;
                 for found in self.search(broker, &subscription, true).await?.1 {
-                    if self.judge(&found, None).await? != Verdict::AllKnown {
+                    if self.judge(&found, None).await? != AckVerdict::AllKnown {
                         return Ok(false);
                     }
                 }
@@ -180,7 +180,7 @@ impl AckCheck {
         &self,
         found: &Acknowledged,
         baseline: Option<&Baseline>,
-    ) -> Result<Verdict, Error> {
+    ) -> Result<AckVerdict, Error> {
         let (context, mut is_certain) = (&self.context, found.is_complete);
         let mut commits = Vec::new();
         for (message, published_at) in &found.messages {
@@ -218,14 +218,14 @@ impl AckCheck {
                     break;
                 }
                 if commits.len() == asked.len() {
-                    return Ok(Verdict::Lost);
+                    return Ok(AckVerdict::Lost);
                 }
             }
         }
         Ok(if is_certain {
-            Verdict::AllKnown
+            AckVerdict::AllKnown
         } else {
-            Verdict::Uncertain
+            AckVerdict::Uncertain
         })
     }
 

@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 use std::sync::Mutex;
 
 use crate::broker::Gap;
-use crate::health::HealthHandle;
+use crate::health::{HealthHandle, HealthReason};
 use crate::lock::lock;
 use crate::telemetry::metrics::{GAPS, Metrics};
 
@@ -48,11 +48,11 @@ impl LostMessages {
         }
         let lost: Vec<_> = lost.iter().map(describe).collect();
         let reason = format!(
-            "the broker removed messages before this service read them: {}; publish them again with \
-             `outbox republish`, if the outbox of their service still has them",
+            "the broker removed messages before this service read them: {}",
             lost.join(", ")
         );
-        self.health.alarm(LOST, reason);
+        let remedy = "publish them again with `outbox republish`, if the outbox of their service still has them";
+        self.health.alarm(LOST, HealthReason::new(reason, remedy));
     }
 }
 

@@ -1,7 +1,7 @@
 //! Decides what follows a failed attempt. It has no I/O.
 //!
 //! A delivered message is repeated or parked ([`EarlierAttempts`]). A parked one is retried, waits for another release,
-//! or is a dead letter ([`Verdict`]).
+//! or is a dead letter ([`RetryVerdict`]).
 
 use std::time::Duration;
 
@@ -58,7 +58,7 @@ const SUSPECT_DELAY: Duration = Duration::from_secs(15);
 
 /// What happens to a failed message while it is parked.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Verdict {
+pub(super) enum RetryVerdict {
     RetryAfter(Duration),
     /// It is a dead letter, but another release tries once to decode it.
     WaitForRelease,
@@ -71,7 +71,7 @@ pub(super) fn verdict(
     backoff: Backoff,
     failure: &Failure,
     taken: Option<&TakenMessage>,
-) -> Verdict {
+) -> RetryVerdict {
     let is_permanent = failure.kind == FailureKind::Permanent;
     let attempt = taken.map_or(1, |taken| taken.attempts.saturating_add(1));
     let failing_for = taken.map_or(Duration::ZERO, |taken| taken.failing_for);
@@ -86,11 +86,11 @@ pub(super) fn verdict(
     match retry_after {
         Some(delay) if failure.repeats_effect => {
             let delay = delay.saturating_add(policy.delay_of_repetition(failing_for, backoff));
-            Verdict::RetryAfter(delay.max(failure.min_delay))
+            RetryVerdict::RetryAfter(delay.max(failure.min_delay))
         }
-        Some(delay) => Verdict::RetryAfter(delay.max(failure.min_delay)),
-        None if failure.cause.is_undecodable() && !was_tried => Verdict::WaitForRelease,
-        None => Verdict::Dead,
+        Some(delay) => RetryVerdict::RetryAfter(delay.max(failure.min_delay)),
+        None if failure.cause.is_undecodable() && !was_tried => RetryVerdict::WaitForRelease,
+        None => RetryVerdict::Dead,
     }
 }
 
@@ -144,7 +144,7 @@ mod tests {
     }
 
     /// The verdict of a policy with two attempts.
-    fn decide(failure: &Failure, taken: Option<&TakenMessage>) -> Verdict {
+    fn decide(failure: &Failure, taken: Option<&TakenMessage>) -> RetryVerdict {
         let policy = RetryPolicy::new().max_attempts(2);
         verdict(policy, Backoff::default(), failure, taken)
     }
@@ -177,15 +177,21 @@ mod tests {
 
     #[test]
     fn a_message_is_retried_until_its_attempts_are_used_up() {
-        assert!(matches!(decide(&transient(), None), Verdict::RetryAfter(_)));
-        assert_eq!(decide(&transient(), Some(&taken(1, None))), Verdict::Dead);
+        assert!(matches!(
+            decide(&transient(), None),
+            RetryVerdict::RetryAfter(_)
+        ));
+        assert_eq!(
+            decide(&transient(), Some(&taken(1, None))),
+            RetryVerdict::Dead
+        );
     }
 
     #[test]
     fn a_call_that_waits_for_other_suspects_does_not_become_a_dead_letter() {
         let waits = Failure::of_runtime(FailureCode::AfterSuspects, "waits");
         let verdict = decide(&waits, Some(&taken(5, None)));
-        assert_eq!(verdict, Verdict::RetryAfter(SUSPECT_DELAY));
+        assert_eq!(verdict, RetryVerdict::RetryAfter(SUSPECT_DELAY));
     }
 
     /// The times of the requests for a message whose results stay unknown, until it is dead.
@@ -195,7 +201,7 @@ mod tests {
             ..transient()
         };
         let (mut message, mut times) = (taken(0, None), vec![Duration::ZERO]);
-        while let Verdict::RetryAfter(delay) =
+        while let RetryVerdict::RetryAfter(delay) =
             verdict(policy, Backoff::default(), &failure, Some(&message))
         {
             message.attempts += 1;
@@ -229,15 +235,15 @@ mod tests {
             cause: FailureCode::Crash,
             ..transient()
         };
-        assert_eq!(decide(&crash, None), Verdict::Dead);
+        assert_eq!(decide(&crash, None), RetryVerdict::Dead);
     }
 
     #[test]
     fn one_other_release_tries_an_undecodable_message() {
         let failure = Failure::of_handler(&HandlerError::undecodable("unknown field"));
         let (first, second) = (taken(1, None), taken(1, Some("1.0")));
-        assert_eq!(decide(&failure, Some(&first)), Verdict::WaitForRelease);
-        assert_eq!(decide(&failure, Some(&second)), Verdict::Dead);
+        assert_eq!(decide(&failure, Some(&first)), RetryVerdict::WaitForRelease);
+        assert_eq!(decide(&failure, Some(&second)), RetryVerdict::Dead);
     }
 
     #[test]

@@ -43,7 +43,9 @@ impl DeadLetter<'_> {
 
     /// Whether its call is a job with an unknown result.
     fn may_repeat(&self, handler: Handler) -> bool {
-        self.has_unknown_result() && self.failure.raises_event && handler.registration.follows_job()
+        self.has_unknown_result()
+            && self.failure.raises_event
+            && handler.registration.has_repeatable_call()
     }
 }
 

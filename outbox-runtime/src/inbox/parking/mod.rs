@@ -9,7 +9,7 @@ use std::time::Duration;
 pub(crate) use self::decision::{AfterFailure, EarlierAttempts};
 use tracing::Level;
 
-use self::decision::{Verdict, needs_own_lane, next_lane, verdict};
+use self::decision::{RetryVerdict, needs_own_lane, next_lane, verdict};
 use self::failure_event::DeadLetter;
 use super::combined_step::CombinedStep;
 use super::context::Context;
@@ -244,11 +244,11 @@ impl Parking {
             ..ParkedFailure::dead(failure.cause, failure.reason_without(&[&message.payload]))
         };
         match verdict(options.policy(consumer), options.backoff, failure, taken) {
-            Verdict::RetryAfter(delay) => parked.retry_after = Some(delay),
-            Verdict::WaitForRelease => {
+            RetryVerdict::RetryAfter(delay) => parked.retry_after = Some(delay),
+            RetryVerdict::WaitForRelease => {
                 parked.failed_release = Some(self.context.release().await.to_owned());
             }
-            Verdict::Dead => {}
+            RetryVerdict::Dead => {}
         }
         parked
     }

@@ -208,7 +208,10 @@ impl<'a> Dispatch<'a> {
                         "a message of {event} v{version} can neither be handled nor parked, and is retried: {reason}"
                     );
                     let problem = problem.get_or_insert_with(|| Problems::new(&context.health));
-                    problem.set(&format!("message#{}", metadata.message_id), Some(text));
+                    problem.set(
+                        &format!("message#{}", metadata.message_id),
+                        Some(text.into()),
+                    );
                     context.options.database_backoff(failures)
                 }
             };

@@ -24,7 +24,7 @@ use crate::domain::{Message, Metadata};
 use crate::service::WriteTransaction;
 
 /// What happens to a message. A check that fails makes it a failed attempt or a dead letter.
-pub(super) enum Verdict {
+pub(super) enum PrecheckVerdict {
     /// The user's code gets it, or this one instead.
     Run(Option<Box<Message>>),
     /// It is skipped, and its key is stored.
@@ -33,7 +33,7 @@ pub(super) enum Verdict {
     Dropped,
 }
 
-type Checking<'a> = BoxFuture<'a, Result<Verdict, Failure>>;
+type Checking<'a> = BoxFuture<'a, Result<PrecheckVerdict, Failure>>;
 type Run = for<'a> fn(&'a Prechecks, &'a mut WriteTransaction, KeyedMessage<'a>) -> Checking<'a>;
 type Applies = fn(&Metadata) -> bool;
 
@@ -43,8 +43,8 @@ const CHECKS: [(Applies, Run); 3] = [
         |metadata| replay_of(metadata).is_some(),
         |all, open, keyed| {
             let verdict = |is_dropped| match is_dropped {
-                true => Verdict::Dropped,
-                false => Verdict::Run(None),
+                true => PrecheckVerdict::Dropped,
+                false => PrecheckVerdict::Run(None),
             };
             Box::pin(all.replays.is_dropped(open, keyed).map_ok(verdict))
         },
@@ -77,25 +77,27 @@ impl Prechecks {
         &self,
         transaction: &mut WriteTransaction,
         messages: &[KeyedMessage<'_>],
-    ) -> Result<Vec<Verdict>, Failure> {
+    ) -> Result<Vec<PrecheckVerdict>, Failure> {
         let handled = handled_under_former_keys(&self.context, transaction, messages).await?;
         let mut verdicts = Vec::with_capacity(messages.len());
         for &keyed in messages {
             let metadata = &keyed.message.metadata;
             let mut verdict = match handled.contains(&metadata.message_id.as_uuid()) {
-                true => Verdict::Duplicate,
-                false => Verdict::Run(None),
+                true => PrecheckVerdict::Duplicate,
+                false => PrecheckVerdict::Run(None),
             };
             for (_, run) in CHECKS.iter().filter(|(applies, _)| applies(metadata)) {
-                let Verdict::Run(earlier) = verdict else {
+                let PrecheckVerdict::Run(earlier) = verdict else {
                     break;
                 };
                 verdict = match run(self, transaction, keyed).await? {
-                    Verdict::Run(replacement) => Verdict::Run(replacement.or(earlier)),
+                    PrecheckVerdict::Run(replacement) => {
+                        PrecheckVerdict::Run(replacement.or(earlier))
+                    }
                     skipped => skipped,
                 };
             }
-            if let Verdict::Run(_) = verdict {
+            if let PrecheckVerdict::Run(_) = verdict {
                 let added = &self.added;
                 added
                     .check(&self.context, transaction, keyed, messages)

@@ -1,4 +1,4 @@
-use super::Verdict;
+use super::PrecheckVerdict;
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
@@ -19,10 +19,10 @@ pub(super) async fn check(
     context: &Context,
     transaction: &mut WriteTransaction,
     keyed: KeyedMessage<'_>,
-) -> Result<Verdict, Failure> {
+) -> Result<PrecheckVerdict, Failure> {
     let (consumer, metadata) = (keyed.handler.registration.consumer, &keyed.message.metadata);
     if metadata.allows_repeated_effects() {
-        return Ok(Verdict::Run(None));
+        return Ok(PrecheckVerdict::Run(None));
     }
     let (connection, store) = (transaction.connection(), context.store());
     let message_id = metadata.message_id.as_uuid();
@@ -35,6 +35,6 @@ pub(super) async fn check(
     }
     match removed_until {
         Some(time) if metadata.occurred_at <= time => Err(Failure::refused(FORGOTTEN)),
-        _ => Ok(Verdict::Run(None)),
+        _ => Ok(PrecheckVerdict::Run(None)),
     }
 }

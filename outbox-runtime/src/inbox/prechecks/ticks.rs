@@ -1,6 +1,6 @@
 //! The checks for the ticks of schedules.
 
-use super::Verdict;
+use super::PrecheckVerdict;
 use crate::domain::SCHEDULE_HEADER;
 use crate::error::error_text;
 use crate::inbox::context::Context;
@@ -18,7 +18,7 @@ impl KeyedMessage<'_> {
         self,
         context: &Context,
         transaction: &mut WriteTransaction,
-    ) -> Result<Verdict, Failure> {
+    ) -> Result<PrecheckVerdict, Failure> {
         let (tick, store) = (&self.message.metadata, context.store());
         let (schedule, connection) = (
             tick.schedule().unwrap_or_default(),
@@ -29,16 +29,16 @@ impl KeyedMessage<'_> {
             if let Some(is_running) = rival.map_err(Error::database(CHECKING))? {
                 self.report_foreign_tick(context, is_running);
                 if is_running {
-                    return Ok(Verdict::Duplicate);
+                    return Ok(PrecheckVerdict::Duplicate);
                 }
             }
         }
         if tick.headers.contains_key(SCHEDULE_HEADER) {
-            return Ok(Verdict::Run(None));
+            return Ok(PrecheckVerdict::Run(None));
         }
         let calendar = store.calendar_of_tick(connection, schedule, tick).await;
         let calendar = calendar.map_err(Error::database(CHECKING))?;
-        Ok(Verdict::Run(calendar.map(|(zone, expression)| {
+        Ok(PrecheckVerdict::Run(calendar.map(|(zone, expression)| {
             let mut completed = Box::new(self.message.clone());
             let headers = &mut completed.metadata.headers;
             headers.insert(SCHEDULE_HEADER.to_owned(), format!("{zone} {expression}"));

@@ -3,7 +3,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 
-use crate::health::Problems;
+use crate::health::{HealthReason, Problems};
 use crate::inbox::context::Context;
 use crate::saga::SagaCount;
 use crate::store::Error;
@@ -56,8 +56,10 @@ impl SagaCountTask {
             metrics.set(&RUNNING_SAGAS, &[("saga", saga)], running as f64);
             metrics.set(&OVERDUE_SAGAS, &[("saga", saga)], overdue as f64);
             let part = format!("saga {saga}");
-            let text =
-                format!("{part}: {overdue} overdue; list them with `outbox sagas list --overdue`");
+            let text = HealthReason::new(
+                format!("{part}: {overdue} overdue"),
+                "list them with `outbox sagas list --overdue`",
+            );
             self.problems.set(&part, (overdue > 0).then_some(text));
         }
         self.report_stranded(&counts);
@@ -77,10 +79,11 @@ impl SagaCountTask {
             return self.problems.set(STRANDED, None);
         }
         let reason = format!(
-            "no program has these running sagas, so their timeouts and compensations wait: {}; deploy them under this \
-             name, or end them with `outbox sagas`",
+            "no program has these running sagas, so their timeouts and compensations wait: {}",
             names.join(", ")
         );
-        self.problems.set(STRANDED, Some(reason));
+        let remedy = "deploy them under this name, or end them with `outbox sagas`";
+        self.problems
+            .set(STRANDED, Some(HealthReason::new(reason, remedy)));
     }
 }

@@ -235,7 +235,7 @@ async fn store_handlers(context: &Context, instance: Uuid) -> Result<(), Error> 
         consumer: one.consumer,
         event_type: one.event_type,
         call: one.after.map(|call| call.name),
-        may_repeat: one.follows_job(),
+        may_repeat: one.has_repeatable_call(),
         can_cancel: one.can_cancel(),
     }));
     match store_write!(context.service, STORING, store_handlers(instance, &rows)) {

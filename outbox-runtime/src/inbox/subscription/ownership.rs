@@ -25,7 +25,7 @@ const MIN_TIMEOUT: Duration = Duration::from_secs(5);
 /// Interval of checks whether the readers of another inbox have left.
 const POLL: Duration = Duration::from_millis(250);
 
-const TAKING_OVER: &str = "claiming the consumer group";
+const TAKING_OVER: &str = "taking over the consumer group";
 
 /// Why an instance does not read.
 #[derive(Debug, Clone, thiserror::Error)]

@@ -122,7 +122,7 @@ impl<'a> Partitions<'a> {
         let service = &self.context.service;
         store_write!(
             service,
-            "claiming partitions",
+            "acquiring partitions",
             acquire_partitions(lease.owner(), self.all, most)
         )
     }

@@ -36,7 +36,7 @@ impl Incident {
 
     /// What an operator of this service must do.
     pub(crate) fn remedy(&self, service: &str) -> String {
-        match log_check::Verdict::Replaced.detail() == Some(&self.detail) {
+        match log_check::LogVerdict::Replaced.detail() == Some(&self.detail) {
             true => "start a relay".to_owned(),
             false => self.kind.remedy_with(&option("--service", service)),
         }

@@ -1,6 +1,6 @@
 use serde::Serialize;
 
-use crate::store::stored_texts;
+use crate::health::HealthReason;
 
 /// A problem with its remedy.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -35,18 +35,19 @@ impl Finding {
         }
     }
 
-    /// Creates the finding for a reason in the health of `processes`. The reason can end with its remedy.
-    pub(super) fn of_health(reason: &str, processes: &str) -> Self {
-        let (problem, remedy) = match stored_texts::split_remedy(reason) {
-            Some((problem, remedy)) => (
+    /// Creates the finding for a reason in the health of `processes`.
+    pub(super) fn of_health(reason: &HealthReason, processes: &str) -> Self {
+        let problem = &reason.problem;
+        let (problem, remedy) = match &reason.remedy {
+            Some(remedy) => (
                 format!("{problem} (reported by {processes})"),
-                remedy.to_owned(),
+                remedy.clone(),
             ),
-            None => (reason.to_owned(), format!("read the log of {processes}")),
+            None => (problem.clone(), format!("read the log of {processes}")),
         };
-        match stored_texts::is_relay_stopped(reason) {
-            true => Self::critical("relay_stopped", problem, remedy),
-            false => Self::warning("degraded", problem, remedy),
+        match &reason.critical_code {
+            Some(code) => Self::critical(code, problem, remedy),
+            None => Self::warning("degraded", problem, remedy),
         }
     }
 }

@@ -8,12 +8,14 @@ use uuid::Uuid;
 use super::consumers::{ConsumerStatus, HandlerState, ParkedCounts, consumers, parked_of, rate_of};
 use super::{Pause, RateQueue, ReaderStatus, RunningMessage, SubscriberStatus};
 use crate::broker::Subscription;
+use crate::health::HealthReason;
 use crate::operator::dead_letters::FinalCause;
 use crate::operator::external_calls::UnsettledCall;
 use crate::operator::incidents::Incident;
 use crate::saga::counts::SagaCount;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::service::Service;
+use crate::store::stored_texts::RELAY_STOPPED;
 use crate::store::{Backend, BrokerKind, Error, InstanceRow, Session, from_millis};
 use crate::unit_of_work::Outbox;
 
@@ -109,6 +111,8 @@ pub struct InstanceStatus {
     pub partitions: u64,
     /// The problems that only the process knows, such as open circuit breakers, at the last renewal of the lease.
     pub health: Vec<String>,
+    #[serde(skip)]
+    pub(super) reasons: Vec<HealthReason>,
 }
 
 /// A shard of the outbox.
@@ -271,13 +275,24 @@ impl Service {
     }
 }
 
-fn instance((owner, role, process, health, ends_in, partitions): InstanceRow) -> InstanceStatus {
+fn instance(row: InstanceRow) -> InstanceStatus {
+    // Version 0.1.28 stores only the sentences.
+    let of_line = |line: &str| HealthReason {
+        critical_code: line
+            .contains(RELAY_STOPPED)
+            .then(|| "relay_stopped".to_owned()),
+        ..line.into()
+    };
+    let reasons = row
+        .health_reasons
+        .and_then(|json| serde_json::from_str(&json).ok());
     InstanceStatus {
-        owner,
-        role,
-        process,
-        expired_for: (ends_in <= 0).then(|| from_millis(ends_in.saturating_neg())),
-        partitions: partitions.unsigned_abs(),
-        health: health.lines().map(str::to_owned).collect(),
+        owner: row.owner,
+        role: row.role,
+        process: row.process,
+        expired_for: (row.ends_in <= 0).then(|| from_millis(row.ends_in.saturating_neg())),
+        partitions: row.partitions.unsigned_abs(),
+        health: row.health.lines().map(str::to_owned).collect(),
+        reasons: reasons.unwrap_or_else(|| row.health.lines().map(of_line).collect()),
     }
 }

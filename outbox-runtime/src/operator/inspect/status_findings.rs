@@ -224,7 +224,7 @@ impl Status {
                 expired.insert(process);
                 continue;
             }
-            for reason in &instance.health {
+            for reason in &instance.reasons {
                 reasons.entry(reason).or_default().insert(process);
             }
         }

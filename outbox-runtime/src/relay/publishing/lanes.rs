@@ -1,3 +1,7 @@
+//! Keeps the events of each aggregate in order while they are published.
+//!
+//! A lane is in one publish call at a time, so a later event can't overtake one that is retried.
+
 use std::collections::hash_map::Entry;
 use std::collections::{BTreeMap, HashMap, VecDeque};
 use std::hash::Hash;

@@ -3,7 +3,7 @@ use std::sync::{Arc, Mutex};
 
 use crate::broker::PublishError;
 use crate::domain::Message;
-use crate::health::HealthHandle;
+use crate::health::{HealthHandle, HealthReason};
 use crate::lock::lock;
 use crate::telemetry::metrics::{Metrics, NO_SUBSCRIPTION};
 
@@ -61,10 +61,11 @@ impl MissingSubscriptions {
         }
         let names: Vec<_> = event_types.iter().map(String::as_str).collect();
         let reason = format!(
-            "no consumer group has subscribed to these event types: {}; their messages count as published; \
-             start a service that handles them, or allow it in the broker's options",
+            "no consumer group has subscribed to these event types: {}; their messages count as published",
             names.join(", ")
         );
-        self.health.degrade(SUBSCRIPTIONS, reason);
+        let remedy = "start a service that handles them, or allow it in the broker's options";
+        self.health
+            .degrade(SUBSCRIPTIONS, HealthReason::new(reason, remedy));
     }
 }

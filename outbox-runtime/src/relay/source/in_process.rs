@@ -16,6 +16,7 @@ use tokio::time::Instant;
 pub(in crate::relay) use self::plan::Plan;
 use crate::broker::{GroupTypes, InProcessBroker, Presence, PublishError, Publisher, StoredGroups};
 use crate::domain::Message;
+use crate::health::HealthReason;
 use crate::lock::lock;
 use crate::relay::context::Context;
 use crate::store::{Error, MAX_UNSEEN, MIN_UPTIME, RelayRow, SEEN_INTERVAL, Signal, SubscriberRow};
@@ -153,10 +154,10 @@ impl Subscribers {
         }
         let names =
             Vec::from_iter(absent.iter().map(|name| format!("`{name}`"))).join(" and the group ");
-        let reason = format!(
-            "the in-process broker lacks the consumer group {names}, so events wait; start a process that has \
-             the consumers and the relay. A removed module ends after 7 days, or at once with `outbox consumers forget \
-             GROUP`"
+        let reason = HealthReason::new(
+            format!("the in-process broker lacks the consumer group {names}, so events wait"),
+            "start a process that has the consumers and the relay. A removed module ends after 7 days, or at once with \
+             `outbox consumers forget GROUP`",
         );
         context.health.degrade(ABSENT, reason);
     }

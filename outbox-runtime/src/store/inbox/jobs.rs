@@ -130,7 +130,7 @@ impl Store {
     }
 
     /// Sets or removes a short limit on the waits for locks.
-    pub(crate) async fn limit_lock_waits(
+    pub(crate) async fn limit_cancel_waits(
         &self,
         connection: &mut dyn Session,
         is_limited: bool,

@@ -245,4 +245,4 @@ impl Store {
 }
 
 /// The operation in database errors.
-pub(in crate::store) const RESERVING: &str = "claiming a message in the inbox";
+pub(in crate::store) const RESERVING: &str = "reserving a key in the inbox";

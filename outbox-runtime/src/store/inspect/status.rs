@@ -6,8 +6,33 @@ use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::upkeep::migration::creating_sql;
 use crate::store::{MigrationStore, Names, Session, SqlResult, Store, delay_millis};
 
-/// A lease: owner, role, process, health, milliseconds until it ends, and the number of its partitions.
-pub(crate) type InstanceRow = (Uuid, String, String, String, i64, i64);
+/// A row of `status_instances.sql`.
+pub(crate) struct InstanceRow {
+    pub(crate) owner: Uuid,
+    pub(crate) role: String,
+    pub(crate) process: String,
+    pub(crate) health: String,
+    /// `None` in a lease of version 0.1.28.
+    pub(crate) health_reasons: Option<String>,
+    /// In milliseconds.
+    pub(crate) ends_in: i64,
+    pub(crate) partitions: i64,
+}
+
+impl FromRow for InstanceRow {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            owner: row.read()?,
+            role: row.read()?,
+            process: row.read()?,
+            health: row.read()?,
+            health_reasons: row.read()?,
+            ends_in: row.read()?,
+            partitions: row.read()?,
+        })
+    }
+}
+
 /// A shard, its position and its owner.
 pub(crate) type ShardRow = (i16, i64, Option<Uuid>);
 /// A consumer or `None` for the relay, a number of messages, and the milliseconds in which they were finished.

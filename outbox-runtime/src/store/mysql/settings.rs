@@ -147,17 +147,6 @@ fn of_variables(variables: &BTreeMap<String, String>) -> Vec<FindingRow> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::store::stored_texts::split_remedy;
-
-    #[test]
-    fn the_remedy_of_each_rule_is_found() {
-        for (name, .., remedy) in RULES {
-            assert!(
-                split_remedy(&format!("{name}; {remedy}")).is_some(),
-                "{remedy}"
-            );
-        }
-    }
 
     #[test]
     fn several_primaries_are_refused() {

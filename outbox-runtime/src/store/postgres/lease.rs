@@ -27,6 +27,7 @@ impl LeaseStore for Postgres {
             .bind(used.map(|used| used.number))
             .bind(used.map(|used| used.handlers.as_slice()))
             .bind(health.process)
+            .bind(health.lines)
             .bind(health.reasons)
             .fetch_optional(connection)
             .await?;

@@ -31,6 +31,7 @@ impl LeaseStore for Sqlite {
             .bind(used.map(|used| used.number))
             .bind(used.map(|used| used.handlers.as_slice()))
             .bind(health.process)
+            .bind(health.lines)
             .bind(health.reasons);
         if renew.count_changes(connection).await? == 0 {
             return Ok(None);

@@ -47,6 +47,8 @@ pub struct HealthReport<'a> {
     /// The host name and the process id.
     pub process: &'a str,
     /// Its problems, one in each line.
+    pub lines: &'a str,
+    /// The same with their fields, as JSON.
     pub reasons: &'a str,
 }
 

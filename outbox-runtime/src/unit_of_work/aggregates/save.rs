@@ -1,3 +1,7 @@
+//! Stages the changes of an aggregate with its events, and increases its version.
+//!
+//! Nothing is written here, so that the commit can write both or neither.
+
 use futures_util::future::BoxFuture;
 
 use crate::domain::{Aggregate, CommitFlag};

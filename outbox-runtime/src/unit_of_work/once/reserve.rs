@@ -7,7 +7,7 @@ use crate::service::WriteTransaction;
 use crate::store::{self, Backend, Cause, Error, OnceError, RequestRow};
 use crate::unit_of_work::Outbox;
 
-const RESERVING: &str = "claiming the key of a request";
+const RESERVING: &str = "reserving the key of a request";
 /// The delays between the attempts of a duplicate. Jitter can double them.
 const BACKOFF: Backoff = Backoff::new(Duration::from_millis(2), Duration::from_millis(200));
 /// The time after the deadline for the last attempt.

@@ -1,3 +1,7 @@
+//! Writes what a unit of work has staged, and commits it.
+//!
+//! This file carries the first guarantee: changes and events are in one transaction, or in one statement.
+
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 

@@ -2,7 +2,7 @@
 
 -- on postgres, sqlite, mysql
 SELECT
-    lease.owner, lease.role, lease.process, lease.health,
+    lease.owner, lease.role, lease.process, lease.health, lease.health_reasons,
     (extract(epoch FROM lease.ends_at - statement_timestamp()) * 1000)::bigint, -- only postgres
     lease.ends_at - CAST(unixepoch('subsec') * 1000 AS INTEGER), -- only sqlite
     ceil(timestampdiff(MICROSECOND, utc_timestamp(6), lease.ends_at) / 1000), -- only mysql

@@ -8,6 +8,7 @@
 --   inbox_consumer.moved_at          when the consumer was moved to another service. It is back if `seen_at` is later
 --   outbox_recurring.declared_with   the consumers of the app that declares the schedule, as a JSON array
 --   outbox_recurring.omitted_at      when an app with one of them has started without the schedule
+--   outbox_lease.health_reasons      the lines of `health` with their fields, as a JSON array
 
 -- While a statement waits for its lock, as during a backup, all consumers wait too. `migrate` sets a shorter limit.
 SET @outbox_lock_wait = @@lock_wait_timeout, lock_wait_timeout = CAST(least(@@lock_wait_timeout, 5) AS UNSIGNED);
@@ -45,6 +46,13 @@ EXECUTE add_columns;
 SET @outbox_statement = (
     SELECT coalesce((SELECT moved_at FROM (SELECT 1) AS one LEFT JOIN inbox_consumer ON false), 'DO 0')
     FROM (SELECT 'ALTER TABLE {inbox_consumer} ADD moved_at DATETIME(6)' AS moved_at) AS missing
+);
+PREPARE add_columns FROM @outbox_statement;
+EXECUTE add_columns;
+
+SET @outbox_statement = (
+    SELECT coalesce((SELECT health_reasons FROM (SELECT 1) AS one LEFT JOIN outbox_lease ON false), 'DO 0')
+    FROM (SELECT 'ALTER TABLE {outbox_lease} ADD health_reasons MEDIUMTEXT' AS health_reasons) AS missing
 );
 PREPARE add_columns FROM @outbox_statement;
 EXECUTE add_columns;

@@ -8,6 +8,7 @@
 --   inbox_consumer.moved_at          when the consumer was moved to another service. It is back if `seen_at` is later
 --   outbox_recurring.declared_with   the consumers of the app that declares the schedule, as a JSON array
 --   outbox_recurring.omitted_at      when an app with one of them has started without the schedule
+--   outbox_lease.health_reasons      the lines of `health` with their fields, as a JSON array
 
 -- While a statement waits for its lock, as during a backup, all consumers wait too. `migrate` sets its own limit.
 SELECT set_config('lock_timeout', '5s', true) WHERE current_setting('lock_timeout') = '0';
@@ -100,6 +101,8 @@ FROM (SELECT 'outbox' AS subject UNION ALL SELECT 'journal' UNION ALL SELECT 're
 WHERE NOT EXISTS (SELECT 1 FROM outbox_retention) AND NOT EXISTS (SELECT 1 FROM outbox_migration WHERE version = 7);
 
 ALTER TABLE outbox_recurring ADD COLUMN IF NOT EXISTS declared_with text, ADD COLUMN IF NOT EXISTS omitted_at timestamptz;
+
+ALTER TABLE outbox_lease ADD COLUMN IF NOT EXISTS health_reasons text;
 
 -- A process without an app has raised events that the workers can have skipped. The first worker with their handler
 -- republishes them.

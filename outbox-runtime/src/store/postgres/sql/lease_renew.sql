@@ -1,5 +1,6 @@
 -- $1 owner, $2 lease in seconds, $3 seconds since the owner last published or NULL, $4 its maximum number of shards or
--- NULL, $5 number of the list of consumers that it uses, $6 ids of its handlers, $7 its process, $8 its health.
+-- NULL, $5 number of the list of consumers that it uses, $6 ids of its handlers, $7 its process, $8 its health,
+-- $9 the same as JSON.
 -- Renews the lease and deletes the expired leases of others. Those of consumers are left to consumers for a day, so
 -- that these notice the crash. Returns the other leases of the same role, the shards and partitions of the owner, the
 -- number of the current list of consumers, and whether the lease of a relay or of consumers had expired. Returns no
@@ -13,7 +14,8 @@ WITH renewed AS (
         consumer_list = $5,
         handlers = $6,
         process = $7,
-        health = $8
+        health = $8,
+        health_reasons = $9
     WHERE lease.owner = $1
     RETURNING lease.role
 ),

@@ -8,6 +8,7 @@
 --   inbox_consumer.moved_at          when the consumer was moved to another service. It is back if `seen_at` is later
 --   outbox_recurring.declared_with   the consumers of the app that declares the schedule, as a JSON array
 --   outbox_recurring.omitted_at      when an app with one of them has started without the schedule
+--   outbox_lease.health_reasons      the lines of `health` with their fields, as a JSON array
 
 ALTER TABLE outbox_parked_message ADD COLUMN reason TEXT;
 
@@ -81,6 +82,8 @@ WHERE NOT EXISTS (SELECT 1 FROM outbox_retention) AND NOT EXISTS (SELECT 1 FROM 
 
 ALTER TABLE outbox_recurring ADD COLUMN declared_with TEXT;
 ALTER TABLE outbox_recurring ADD COLUMN omitted_at INTEGER;
+
+ALTER TABLE outbox_lease ADD COLUMN health_reasons TEXT;
 
 -- A process without an app has raised events that the workers can have skipped. The first worker with their handler
 -- republishes them.

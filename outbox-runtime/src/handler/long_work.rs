@@ -1,17 +1,17 @@
-//! What a job is, and what follows from that.
+//! The rules for work that takes long or may run twice.
 //!
 //! A payment must never be sent twice, so after an unknown result it waits for its provider or for an operator. An export
 //! of 30 minutes needs the opposite: after a deployment, it should simply run again. The runtime tells them apart here, and
 //! nowhere else.
 //!
-//! | | a call with `on_unknown = repeat`, a *job* | any other call | see |
+//! | | a call with `on_unknown = repeat` | any other call | see |
 //! |---|---|---|---|
 //! | its claim lasts | 25 s, and is renewed | twice its timeout | `inbox/external_calls/claims.rs` |
 //! | retries after an unknown result | slow down, because each repeats the effect | follow the backoff | `inbox/parking/decision.rs` |
 //! | a dead letter with an unknown result | can have a final failure | must be settled | `inbox/parking/failure_event.rs` |
 //! | after a discard, the call | is deleted | stays unsettled | `inbox/external_calls/health.rs` |
 //!
-//! A handler without a call is a job if it has set a long timeout. It then runs after the other handlers of its event
+//! A handler that has set a long timeout runs after the other handlers of its event
 //! (`inbox/pipeline/dispatch/order.rs`).
 
 use std::time::Duration;
@@ -25,21 +25,21 @@ use crate::domain::{Message, MessageId, Metadata};
 pub(crate) const USUAL_DURATION: Duration = Duration::from_secs(30);
 
 impl CallRegistration {
-    pub(crate) const fn is_job(&self) -> bool {
+    pub(crate) const fn is_repeatable(&self) -> bool {
         matches!(self.on_unknown, OnUnknown::Repeat)
     }
 
     /// Whether the next instance can send a request at once if a shutdown has cancelled it. Otherwise, the provider first
     /// needs time to finish, so that a lookup or an operator finds the result.
     pub(crate) const fn continues_after_shutdown(&self) -> bool {
-        self.is_job() || matches!(self.on_unknown, OnUnknown::Retry(_))
+        self.is_repeatable() || matches!(self.on_unknown, OnUnknown::Retry(_))
     }
 }
 
 impl HandlerRegistration {
-    /// Whether the handler's external call is a job.
-    pub(crate) fn follows_job(&self) -> bool {
-        self.after.is_some_and(CallRegistration::is_job)
+    /// Whether the handler's external call has `on_unknown = repeat`.
+    pub(crate) fn has_repeatable_call(&self) -> bool {
+        self.after.is_some_and(CallRegistration::is_repeatable)
     }
 
     /// Whether `jobs/cancel.rs` can skip one of its messages: its key is just the message id, and it has no stream.

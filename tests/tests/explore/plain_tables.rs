@@ -174,5 +174,5 @@ async fn a_repeated_call_must_not_change_a_table_on_postgres() {
         error.contains("the handler with `after`") && !error.contains("#[external_call]"),
         "{error}"
     );
-    assert_eq!(exploration().ignore("counts.sent").await.unwrap(), 5);
+    assert_eq!(exploration().ignore("counts.sent").await.unwrap(), 4);
 }

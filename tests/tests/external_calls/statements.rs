@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::testing::TestApp;
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, postgres};
@@ -20,13 +21,26 @@ const COUNT_WRITES: &str = "CREATE SEQUENCE writes;
     CREATE TRIGGER counted AFTER INSERT OR UPDATE ON inbox_call FOR EACH ROW EXECUTE FUNCTION count_write();
     CREATE TRIGGER counted AFTER INSERT OR DELETE ON outbox_parked_message FOR EACH ROW EXECUTE FUNCTION count_write()";
 
+/// Like [`start`], with a prefetch that leaves no room for a direct request.
+async fn start_parking(
+    fixture: &Fixture<Postgres>,
+    consumers: &'static [&str],
+    provider: &Provider,
+) -> TestApp<Postgres> {
+    let app =
+        app(fixture, consumers, provider).consumer_options(ConsumerOptions::new().prefetch(1));
+    let app = TestApp::start(app).await.unwrap();
+    app.deliver(&wanted(1)).await.unwrap();
+    app
+}
+
 /// Delivers orders, and waits for as many requests as the call's `concurrency` allows.
 async fn start_requests(
     fixture: &Fixture<Postgres>,
     provider: &Provider,
     orders: i64,
 ) -> TestApp<Postgres> {
-    let app = start(fixture, &["retry"], provider).await;
+    let app = start_parking(fixture, &["retry"], provider).await;
     for order in 2..=orders {
         app.deliver(&wanted(order)).await.unwrap();
     }
@@ -39,7 +53,7 @@ async fn start_requests(
 async fn each_step_of_a_parked_call_writes_once() {
     let (fixture, provider) = (postgres().await, Provider::default());
     fixture.run_sql(COUNT_WRITES).await;
-    let _app = start(&fixture, &["retry"], &provider).await;
+    let _app = start_parking(&fixture, &["retry"], &provider).await;
     fixture.wait_for(HANDLED, 1).await;
     fixture.wait_for(LANES, 0).await;
     // It is parked, taken and put back, claimed, answered, and taken by its handler.
@@ -47,6 +61,18 @@ async fn each_step_of_a_parked_call_writes_once() {
         (fixture.number(WRITES).await, provider.counts()),
         (5, (1, 1))
     );
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn the_test_kit_makes_a_direct_call_as_production_does() {
+    let fixture = postgres().await;
+    let provider = Provider::default();
+    fixture.run_sql(COUNT_WRITES).await;
+    let app = start(&fixture, &["retry"], &provider).await;
+    assert_eq!(receipts(&app).await.len(), 1);
+    // It is claimed and answered.
+    assert_eq!(fixture.number(WRITES).await, 2);
 }
 
 #[tokio::test]

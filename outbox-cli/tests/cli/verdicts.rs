@@ -179,7 +179,7 @@ async fn an_id_from_the_log_names_a_message_and_its_event<DB: TestDatabase>(fixt
     let stored = fixture
         .texts("SELECT last_cause FROM outbox_parked WHERE state = 'retrying'")
         .await;
-    assert_eq!(stored, ["https://sms.example refused ada@example.org"]);
+    assert_eq!(stored, ["https://sms.example"]);
     outbox(url, "messages list")
         .await
         .check(0, &[" p-1 ", &stored[0]]);

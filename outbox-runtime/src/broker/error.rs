@@ -1,4 +1,6 @@
 use crate::error::error_text;
+/// The error type for what an adapter says itself.
+pub(super) use crate::error::error_text::Reason;
 
 /// An error of a broker's client library.
 pub type BoxError = Box<dyn std::error::Error + Send + Sync + 'static>;

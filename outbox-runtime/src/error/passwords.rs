@@ -165,9 +165,11 @@ fn in_urls(text: &str) -> impl Iterator<Item = Range<usize>> {
 /// `text` follows the colon after a user or a host. Returns the place of the `@` that ends a password.
 fn password_length(text: &str, is_web: bool) -> Option<usize> {
     let url_end = text.find(' ').unwrap_or(text.len());
-    let next_url = text
-        .get(url_end..)?
-        .find("://")
+    let later = text.get(url_end..)?;
+    let next_url = ["://", ":\\/"]
+        .into_iter()
+        .filter_map(|slashes| later.find(slashes))
+        .min()
         .map_or(text.len(), |at| url_end + at);
     let port = text
         .split(|c: char| !c.is_alphanumeric() && c != '@')

@@ -108,7 +108,8 @@ fn escaped(text: &str, written: &str) -> Vec<String> {
 fn pieces(text: &str) -> impl Iterator<Item = &[u8]> {
     let bytes = text.as_bytes();
     let last = bytes.rchunks(PIECE_BYTES).next();
-    bytes.chunks_exact(PIECE_BYTES).chain(last)
+    let whole = bytes.as_chunks::<PIECE_BYTES>().0.iter();
+    whole.map(|piece| piece.as_slice()).chain(last)
 }
 
 /// The length of the longest piece with which `text` begins.

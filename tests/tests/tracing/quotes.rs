@@ -58,17 +58,17 @@ async fn runtime<DB: Backend>(_: &Wanted, _: &mut UnitOfWork<'_, DB>) -> Result<
 }
 
 #[external_call(name = "quotes.not_sent", on_unknown = operator, handler(key = "{message_id}"))]
-async fn not_sent(_: &Wanted) -> Result<(), CallError> {
+async fn not_sent(_: &Wanted, _: &Call) -> Result<(), CallError> {
     Err(CallError::not_sent(refusal()))
 }
 
 #[external_call(name = "quotes.unknown", on_unknown = repeat, handler(key = "{message_id}"))]
-async fn unknown(_: &Wanted) -> Result<(), CallError> {
+async fn unknown(_: &Wanted, _: &Call) -> Result<(), CallError> {
     Err(CallError::unknown(refusal()))
 }
 
 #[external_call(name = "quotes.final", on_unknown = repeat, handler(key = "{message_id}", final_failure = failed))]
-async fn rejected(_: &Wanted) -> Result<(), CallError> {
+async fn rejected(_: &Wanted, _: &Call) -> Result<(), CallError> {
     Err(CallError::permanent(refusal()))
 }
 
@@ -128,7 +128,9 @@ async fn a_consumer_keeps_only_the_host_and_its_own_words<DB: TestDatabase>(fixt
         expected.map(|(_, words)| format!("{words}{SHOWN}"))
     );
     let finished = "consumer quotes.final has finished a failed message with invitation.failed";
-    eventually!(text().contains(&format!("{finished}: the request was rejected: {SHOWN}")));
+    let line = format!("{finished}: the request was rejected: {SHOWN}");
+    // The recorder escapes quotes.
+    eventually!(text().contains(&line.escape_debug().to_string()));
     let health = running.consumer.health();
     let health = health.wait_for(|health| !health.is_healthy()).await;
     let of_calls = fixture.texts("SELECT last_cause FROM inbox_call").await;

@@ -9,10 +9,9 @@ use tokio::time::{Instant, sleep, timeout_at};
 use super::InProcessBroker;
 use super::delivery::QueuedMessage;
 use super::groups::{Obstacle, Recipient, StoredGroups};
-use crate::broker::error::Waiting;
+use crate::broker::error::{Reason, Waiting};
 use crate::broker::{PublishError, Publisher, publish_in_lanes};
 use crate::domain::{Message, MessageId};
-use crate::error::error_text::Reason;
 use crate::lock::lock;
 
 /// How long a call waits for a message that an earlier call has sent. The other messages of the call wait with it.

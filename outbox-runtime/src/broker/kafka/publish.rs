@@ -13,10 +13,10 @@ use super::KafkaBroker;
 use super::producer::{Batching, Producer, is_stored};
 use super::record::{self, Record};
 use super::topology;
+use crate::broker::error::Reason;
 use crate::broker::lanes::{LaneKey, publish_in_lanes};
 use crate::broker::{BrokerOptions, PublishError};
 use crate::domain::Message;
-use crate::error::error_text::Reason;
 
 /// Sends all messages together.
 ///

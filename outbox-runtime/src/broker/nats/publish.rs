@@ -16,8 +16,8 @@ use super::gaps::InFlight;
 use super::{NatsBroker, names, stream, topology};
 use crate::broker::PublishError;
 use crate::broker::cloud_events::{Binding, encode_with};
+use crate::broker::error::Reason;
 use crate::domain::{Message, Metadata};
-use crate::error::error_text::Reason;
 use crate::lock::lock;
 
 const CONTENT_TYPE: HeaderName = HeaderName::from_static("Content-Type");

@@ -9,9 +9,9 @@ use super::failure::short;
 use super::names::routing_key;
 use crate::broker::PublishError;
 use crate::broker::cloud_events::{Binding, encode};
+use crate::broker::error::Reason;
 use crate::clock::Clock;
 use crate::domain::Message;
-use crate::error::error_text::Reason;
 
 /// The delivery mode of messages that are stored on disk.
 const PERSISTENT: u8 = 2;

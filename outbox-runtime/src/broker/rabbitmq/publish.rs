@@ -9,8 +9,8 @@ use super::names::subscription_marker;
 use super::outgoing::OutgoingMessage;
 use super::topology::{check_exchange, declare_exchange};
 use crate::broker::PublishError;
+use crate::broker::error::Reason;
 use crate::domain::Message;
-use crate::error::error_text::Reason;
 
 /// Publishes a message and waits for the confirmation of its queues. It must get a channel before
 /// `begun_by`. Then the timeout for the confirmation starts.

@@ -19,9 +19,9 @@ use super::scripts::{PUBLISH, publish_command};
 use crate::broker::PublishError;
 use crate::broker::adapter::Host;
 use crate::broker::cloud_events::{Binding, encode};
+use crate::broker::error::Reason;
 use crate::broker::lanes::in_order;
 use crate::domain::Message;
-use crate::error::error_text::Reason;
 
 /// The largest script call, unless a single entry is larger. The server does nothing else while it
 /// runs a script.

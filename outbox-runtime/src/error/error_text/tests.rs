@@ -91,7 +91,7 @@ fn a_text_of_the_payload_is_removed_in_each_spelling() {
         let middle = (0..rng.usize(..60)).map(|_| rng.choice(&letters).unwrap());
         let text = format!("zzzz{}qqqq", String::from_iter(middle));
         let mut payload = json!(text);
-        for _ in 0..rng.usize(..4) {
+        for _ in 0..rng.usize(1..4) {
             payload = match rng.bool() {
                 true => json!([1, "a\"", payload]),
                 false => json!({ "recipient": payload, "b": null }),

@@ -6,6 +6,7 @@ use outbox_personal_data::PersonalDataError::{
     Erased, InvalidSubject, MissingTenant, NothingErased, SharedKey,
 };
 use outbox_personal_data::{Erasure, Personal, SubjectKeys, test_keys};
+use outbox_runtime::{Classify, FailureKind};
 use outbox_tests::TestDatabase;
 
 use crate::{KeyDatabase, NEW, OLD, encrypt, note, on_both_key_stores, read, uncached};

@@ -1,25 +1,51 @@
 use std::fmt;
 use std::str::FromStr;
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::inbox::{awaited, linked_handlers};
-use crate::store::{AwaitedMessage, Backend, Error};
+use crate::store::{AwaitedMessage, Backend, Error, JobEvent};
 use crate::unit_of_work::{EventStatementBuilder, Outbox, Stage, UnitOfWork};
 
 /// Identifies a job: one event for one consumer. The [module](crate::jobs) has an example.
 ///
-/// Store it with `to_string` in a text column, or with serde, and read it with `parse`. Its text has about 180 characters,
+/// Store it with `to_string` in a text column, or with serde, and read it with `parse`. Its text has about 240 characters,
 /// and stays readable in later releases. Don't send it to a client, and don't accept one: it can contain an idempotency
-/// key, and it allows cancelling the job.
+/// key and a business key, and it allows cancelling the job.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JobHandle {
+    #[serde(deserialize_with = "without_nul")]
     pub(super) consumer: String,
+    #[serde(deserialize_with = "without_nul")]
     pub(super) event: String,
     #[serde(flatten)]
     pub(super) message: AwaitedMessage,
-    /// The correlation id, because the outbox has no index on message ids.
-    pub(super) process: String,
+    /// The correlation id.
+    #[serde(deserialize_with = "without_nul")]
+    process: String,
+    /// The event's business key, because the outbox has no index on message ids. Empty in a handle of version 0.1.28.
+    #[serde(
+        default,
+        deserialize_with = "without_nul",
+        skip_serializing_if = "String::is_empty"
+    )]
+    event_key: String,
+}
+
+impl JobHandle {
+    pub(super) fn to_event(&self) -> JobEvent<'_> {
+        JobEvent {
+            id: self.message.id,
+            event_type: &self.event,
+            key: &self.event_key,
+            correlation_id: &self.process,
+        }
+    }
+}
+
+/// On PostgreSQL, a NUL in one damaged handle would fail the statement for all jobs.
+fn without_nul<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error> {
+    Ok(String::deserialize(deserializer)?.replace('\0', "\u{fffd}"))
 }
 
 /// Jobs.
@@ -29,10 +55,12 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// Call it directly after `raise`, `raise_at` or the like, or after the `save` of an aggregate. If that has raised several
     /// events for the consumer, the job is the last one. For your own transaction, see [`Outbox::join`].
     ///
+    /// An event without a business key gets one, by which [`Outbox::job_statuses`] finds it.
+    ///
     /// # Errors
     /// [`Error::InvalidArgument`] if the program links no handler of `consumer`, or no such event was just raised.
-    pub fn job_for(&self, consumer: &str) -> Result<JobHandle, Error> {
-        last_job(self.outbox(), Some(&self.stage), consumer)
+    pub fn job_for(&mut self, consumer: &str) -> Result<JobHandle, Error> {
+        last_job(&self.outbox().clone(), Some(&mut self.stage), consumer)
     }
 }
 
@@ -42,24 +70,26 @@ impl<DB: Backend> EventStatementBuilder<'_, DB> {
     ///
     /// # Errors
     /// Those of [`UnitOfWork::job_for`]. If an event could not be added, [`build`](Self::build) returns the cause.
-    pub fn job_for(&self, consumer: &str) -> Result<JobHandle, Error> {
-        last_job(self.outbox, self.stage.as_ref().ok(), consumer)
+    pub fn job_for(&mut self, consumer: &str) -> Result<JobHandle, Error> {
+        last_job(self.outbox, self.stage.as_mut().ok(), consumer)
     }
 }
 
 fn last_job<DB: Backend>(
     outbox: &Outbox<DB>,
-    stage: Option<&Stage<DB>>,
+    stage: Option<&mut Stage<DB>>,
     consumer: &str,
 ) -> Result<JobHandle, Error> {
     let handlers = linked_handlers(outbox, consumer)?;
-    let mut events = stage.into_iter().flat_map(Stage::last_events);
-    let job = events.find_map(|event| {
+    let job = stage.and_then(|stage| {
+        let with_metadata = |event| Some((awaited(&handlers, &event)?, event.metadata));
+        let (message, metadata) = stage.last_events().find_map(with_metadata)?;
         Some(JobHandle {
-            message: awaited(&handlers, &event)?,
+            event_key: stage.key_for_job(message.id)?,
+            message,
             consumer: consumer.to_owned(),
-            event: event.metadata.event_type,
-            process: event.metadata.correlation_id,
+            event: metadata.event_type,
+            process: metadata.correlation_id,
         })
     });
     job.ok_or_else(|| {

@@ -13,6 +13,8 @@ use crate::store::{Backend, Error, JobRow, ParkReason, Session, Store};
 use crate::unit_of_work::Outbox;
 
 const READING: &str = "reading the states of jobs";
+/// MySQL limits the size of a statement, and the number of its placeholders to 65,535.
+const JOBS_PER_READ: usize = 10_000;
 
 /// Where a job is. `Display` and serde use its name in lower case.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -73,7 +75,7 @@ pub(super) struct StoredJob {
 impl<DB: Backend> Outbox<DB> {
     /// Returns the status of each job, in the same order. The [module](crate::jobs) has an example.
     ///
-    /// It works in any process of the service, and needs at most three statements, for any number of jobs.
+    /// It works in any process of the service, and needs a few statements for each 10,000 jobs.
     ///
     /// # Errors
     /// [`Error::Database`] if the database fails.
@@ -85,19 +87,19 @@ impl<DB: Backend> Outbox<DB> {
         jobs: impl IntoIterator<Item = &'a JobHandle>,
     ) -> Result<Vec<JobStatus>, Error> {
         let jobs = Vec::from_iter(jobs);
-        if jobs.is_empty() {
-            return Ok(Vec::new());
+        let mut stored = Vec::new();
+        for jobs in jobs.chunks(JOBS_PER_READ) {
+            let mut connection = self.inner.connection().await?;
+            let read = read_jobs(&self.inner.store, &mut *connection, jobs);
+            stored.extend(self.inner.unless_lost(READING, read).await?);
         }
-        let mut connection = self.inner.connection().await?;
-        let read = read_jobs(&self.inner.store, &mut *connection, &jobs);
-        let jobs = self.inner.unless_lost(READING, read).await?;
         let status = |job: StoredJob| JobStatus {
             state: job.state,
             attempts: u32::try_from(job.row.attempts).unwrap_or(u32::MAX),
             last_error: job.row.last_error,
             park_reason: job.row.park_reason,
         };
-        Ok(jobs.into_iter().map(status).collect())
+        Ok(stored.into_iter().map(status).collect())
     }
 }
 
@@ -115,7 +117,7 @@ pub(super) async fn read_jobs(
     let keys = Vec::from_iter(keys);
     let rows = store.job_rows(connection, &keys).await.map_err(failed())?;
     let unseen = jobs.iter().zip(&rows).filter(|one| one.1.state.is_none());
-    let unseen = (unseen.map(|(job, _)| (&*job.process, job.message.id))).unzip();
+    let unseen = unseen.map(|(job, _)| job.to_event()).collect();
     let events = store.waiting_events(connection, unseen).await;
     let events = events.map_err(failed())?;
     let jobs = keys.into_iter().zip(rows).map(|((name, message), row)| {

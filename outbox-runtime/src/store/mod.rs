@@ -49,7 +49,7 @@ pub(crate) use commit::combined_writes::CombinedWrite;
 pub(crate) use commit::combined_writes::CombinedWrites;
 pub(crate) use commit::row_write::RowWrite;
 pub(crate) use commit::row_write::WriteStep;
-pub(crate) use commit::write::{CONTINUING, REPEATED_KEY, key_taken};
+pub(crate) use commit::write::{CONTINUING, JOB_KEY, REPEATED_KEY, key_taken};
 pub(crate) use commit::write::{
     Due, EventRow, ScheduledRow, SharedColumns, WriteBatch, WriteStore,
 };
@@ -71,7 +71,7 @@ pub use error::{Error, OnceError, UsageError};
 pub(crate) use inbox::consumer_names::ConsumerNames;
 pub(crate) use inbox::consumers::{ConsumerList, HandlerKey, RegisteredHandler, UNTIL_KNOWN};
 pub(crate) use inbox::consumers::{MAX_UNSEEN, MIN_UPTIME, SEEN_INTERVAL};
-pub(crate) use inbox::jobs::{HandlerRow, JobKey, JobRow};
+pub(crate) use inbox::jobs::{HandlerRow, JobEvent, JobKey, JobRow};
 pub(crate) use inbox::moves::MovedPart;
 pub(crate) use inbox::outcomes::AwaitedMessage;
 pub use inbox::outcomes::WaitOutcome;

@@ -58,6 +58,10 @@ pub(crate) const CONTINUING: &str =
 /// tab. `scheduled_move.sql` moves such an event without its key.
 pub(crate) const REPEATED_KEY: &str = "\tagain";
 
+/// The end of the business key that `job_for` gives to an event without one, so that an index finds the event. The key
+/// contains the message id, so it needs no check for duplicates.
+pub(crate) const JOB_KEY: &str = "\tjob";
+
 /// A scheduled event.
 #[derive(Debug, Clone)]
 pub struct ScheduledRow {
@@ -221,9 +225,10 @@ pub trait WriteStore: Dialect {
 pub(in crate::store) const SEVERAL_ROWS: &str = "outbox-several-rows:";
 
 impl EventRow {
-    /// The event type and the business key, which must be unique together.
+    /// The event type and the business key, which must be unique together. `None` for a [`JOB_KEY`].
     pub(crate) fn key(&self) -> Option<(&str, &str)> {
-        Some((&self.event_type, self.business_key.as_deref()?))
+        let key = self.business_key.as_deref()?;
+        (!key.ends_with(JOB_KEY)).then_some((&self.event_type, key))
     }
 }
 
@@ -355,7 +360,8 @@ impl<DB: Database> WriteBatch<DB> {
             .iter()
             .chain(self.scheduled.iter().map(|row| &row.event));
         let keys = events
-            .filter_map(|event| Some((event.event_type.to_string(), event.business_key.clone()?)))
+            .filter_map(EventRow::key)
+            .map(|(name, key)| (name.to_owned(), key.to_owned()))
             .collect();
         Error::DuplicateEvent { keys, source }
     }

@@ -41,7 +41,7 @@ statements! {
     pause_add pause_end pause_instances replay_held replay_release replay_state running_add running_clear running_read
     cancel_begin cancel_call cancel_finish cancel_limit cancel_lock cancel_read cancel_remove cancel_unlimit
     inbox_later unannounced_add unannounced_read unannounced_remove
-    handlers_differ handlers_store job_events job_lock_running job_states
+    handlers_differ handlers_store job_events job_events_without_key job_lock_running job_states
     #[cfg(feature = "sequences")] sequence_advance
     #[cfg(feature = "sequences")] sequence_early
     #[cfg(feature = "sequences")] sequence_list

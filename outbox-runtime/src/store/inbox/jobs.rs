@@ -8,7 +8,9 @@ use uuid::Uuid;
 use crate::domain::Content;
 use crate::store::driver::millis::from_millis;
 use crate::store::driver::row::{FromRow, RowReader};
-use crate::store::{AwaitedMessage, ParkReason, Session, SqlResult, Store, Value, unless_denied};
+use crate::store::{
+    AwaitedMessage, ParkReason, REPEATED_KEY, Session, SqlResult, Store, Value, unless_denied,
+};
 
 /// A row of `job_states.sql`.
 pub(crate) struct JobRow {
@@ -31,6 +33,22 @@ pub(crate) struct JobKey<'a> {
     pub(crate) consumer: &'a str,
     pub(crate) event_type: &'a str,
     pub(crate) id: Uuid,
+}
+
+/// What finds the event of a job in the outbox.
+pub(crate) struct JobEvent<'a> {
+    pub(crate) id: Uuid,
+    pub(crate) event_type: &'a str,
+    /// Its business key, or empty. It ends with [`REPEATED_KEY`] if the event was rescheduled.
+    pub(crate) key: &'a str,
+    pub(crate) correlation_id: &'a str,
+}
+
+impl JobEvent<'_> {
+    /// A rescheduled event loses its key when it becomes due, if the outbox had that key already.
+    fn may_lack_key(&self) -> bool {
+        self.key.is_empty() || self.key.ends_with(REPEATED_KEY)
+    }
 }
 
 /// A row of `inbox_handler`.
@@ -87,15 +105,40 @@ impl Store {
     pub(crate) async fn waiting_events(
         &self,
         connection: &mut dyn Session,
-        (processes, ids): (Vec<&str>, Vec<Uuid>),
+        mut events: Vec<JobEvent<'_>>,
     ) -> SqlResult<BTreeMap<Uuid, Option<Duration>>> {
-        if ids.is_empty() {
-            return Ok(BTreeMap::new());
+        let mut found = Vec::new();
+        let ids = |events: &[JobEvent<'_>]| Value::Uuids(events.iter().map(|one| one.id).collect());
+        if !events.is_empty() {
+            let keys = events
+                .iter()
+                .map(|one| one.key.trim_end_matches(REPEATED_KEY));
+            let rows = Value::Rows(vec![
+                ("id", ids(&events)),
+                (
+                    "name",
+                    Value::texts(events.iter().map(|one| one.event_type)),
+                ),
+                ("key", Value::texts(keys)),
+            ]);
+            found = self
+                .sql
+                .job_events
+                .bind(rows)
+                .uncached()
+                .all(connection)
+                .await?;
         }
-        let query = self.sql.job_events.query().uncached().bind(&*processes);
-        let rows: Vec<(Uuid, Option<i64>)> = query.bind(&*ids).all(connection).await?;
-        let rows = rows.into_iter();
-        Ok(rows.map(|(id, due)| (id, due.map(from_millis))).collect())
+        let with_duration = |(id, due): (Uuid, Option<i64>)| (id, due.map(from_millis));
+        let mut waiting = BTreeMap::from_iter(found.into_iter().map(with_duration));
+        events.retain(|one| one.may_lack_key() && !waiting.contains_key(&one.id));
+        if !events.is_empty() {
+            let processes = Value::texts(events.iter().map(|one| one.correlation_id));
+            let query = self.sql.job_events_without_key.bind(processes).uncached();
+            found = query.bind(ids(&events)).all(connection).await?;
+            waiting.extend(found.into_iter().map(with_duration));
+        }
+        Ok(waiting)
     }
 
     pub(crate) async fn store_handlers(

@@ -75,7 +75,7 @@ pub(super) fn bind_events(
     events: &[EventRow],
     shared: &SharedColumns,
 ) -> Result<InsertShape, BoxDynError> {
-    let is_keyed = events.iter().any(|event| event.business_key.is_some());
+    let is_keyed = events.iter().any(|event| event.key().is_some());
     let of = match is_keyed {
         true => InsertOf::KeyedEvents,
         false => InsertOf::Events,

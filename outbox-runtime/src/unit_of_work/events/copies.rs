@@ -2,9 +2,11 @@
 
 use std::sync::{Arc, Mutex};
 
+use uuid::Uuid;
+
 use crate::domain::{AggregateRef, Message, Metadata};
 use crate::lock::lock;
-use crate::store::{Backend, EventRow, SharedColumns};
+use crate::store::{Backend, EventRow, JOB_KEY, REPEATED_KEY, SharedColumns};
 use crate::unit_of_work::stage::Stage;
 use crate::unit_of_work::work::UnitOfWork;
 
@@ -49,6 +51,26 @@ impl<DB: Backend> Stage<DB> {
         let others = batch.events.iter().rev().filter(move |_| !is_scheduled);
         let all = scheduled.map(|row| &row.event).into_iter().chain(others);
         all.map(|event| into_message(event.clone(), batch.shared.clone()))
+    }
+
+    /// Returns the business key of one of the [`last_events`](Self::last_events), and gives it one if it has none. The key
+    /// of a rescheduled event is returned with `REPEATED_KEY`, because it can be stored with or without that end.
+    pub(crate) fn key_for_job(&mut self, id: Uuid) -> Option<String> {
+        let is_wanted = |event: &EventRow| event.message_id.as_uuid() == id;
+        let event = match self.batch.scheduled.last_mut() {
+            Some(row) if is_wanted(&row.event) && row.is_rescheduled => {
+                return Some(row.event.business_key.clone()? + REPEATED_KEY);
+            }
+            Some(row) if is_wanted(&row.event) => &mut row.event,
+            _ => self
+                .batch
+                .events
+                .iter_mut()
+                .rfind(|event| is_wanted(event))?,
+        };
+        // The start of an app checks that the keys of scheduled events have their tenant.
+        let new_key = || self.scope.apply_to_event(&event.event_type, id.to_string()) + JOB_KEY;
+        Some(event.business_key.get_or_insert_with(new_key).clone())
     }
 }
 

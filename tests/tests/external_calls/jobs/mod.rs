@@ -6,6 +6,8 @@ mod cancel;
 mod given_up;
 mod kills;
 #[cfg(feature = "all-tests")]
+mod lookup;
+#[cfg(feature = "all-tests")]
 mod states;
 
 use std::sync::{Arc, Mutex};

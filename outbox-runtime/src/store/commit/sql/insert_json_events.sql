@@ -22,7 +22,7 @@ FROM json_each(?1) AS e
 ORDER BY e.key
 
 -- on mysql
--- The NULL fails the statement.
+-- The NULL fails the statement. The search would lock a gap, so it is skipped for a `JOB_KEY`.
 INSERT INTO outbox_message (
     writer_slot, shard, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence, business_key,
     payload, correlation_id, causation_id, producer, traceparent, tracestate, headers
@@ -31,7 +31,7 @@ SELECT
     (SELECT slot FROM outbox_slot
         WHERE slot = timestampdiff(MICROSECOND, '2000-01-01', utc_timestamp(6)) DIV 100000 % 256 LOCK IN SHARE MODE),
     e.shard,
-    CASE WHEN e.business_key IS NULL OR NOT EXISTS (
+    CASE WHEN e.business_key IS NULL OR right(e.business_key, 4) = concat(char(9), 'job') OR NOT EXISTS (
         SELECT 1 FROM outbox_scheduled AS own WHERE own.event_type = e.event_type AND own.business_key = e.business_key
     ) THEN unhex(e.message_id) END,
     e.event_type, e.schema_version, e.aggregate_type, e.aggregate_id, e.sequence, e.business_key, e.payload,

@@ -28,6 +28,8 @@ mod old_release;
 pub mod old_tables;
 mod partitioned_broker;
 #[cfg(feature = "postgres")]
+mod pooler;
+#[cfg(feature = "postgres")]
 mod postgres;
 mod recording_publisher;
 mod released;
@@ -53,6 +55,8 @@ pub use mysql::{mysql, mysql_on};
 pub use old_release::build_old_program;
 pub use outbox_test_support::by_tier;
 pub use partitioned_broker::PartitionedBroker;
+#[cfg(feature = "postgres")]
+pub use pooler::{Pooler, behind_pooler};
 #[cfg(feature = "postgres")]
 pub use postgres::{postgres, postgres_on, postgres_with_schema};
 pub use recording_publisher::RecordingPublisher;
@@ -98,6 +102,20 @@ macro_rules! on_database_servers {
     ($($(#$mark:tt)? $name:ident),+ $(,)?) => {
         $crate::on_server!(on_postgres, postgres, "needs PostgreSQL": $($(#$mark)? $name),+);
         $crate::on_mysql!($($(#$mark)? $name),+);
+    };
+}
+
+/// Runs each generic test of [`on_each_database!`] once more on PostgreSQL, behind a pooler in transaction mode.
+#[macro_export]
+macro_rules! behind_pooler {
+    ($($name:ident),+ $(,)?) => {
+        mod on_postgres_behind_pooler {
+            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+            #[ignore = "needs PostgreSQL"]
+            async fn $name() {
+                Box::pin($crate::behind_pooler(super::$name)).await;
+            })+
+        }
     };
 }
 

@@ -20,6 +20,10 @@ on_each_database!(
     events_are_listed_by_state_in_pages,
     activity_shows_an_outage_of_the_relay,
 );
+outbox_tests::behind_pooler!(
+    a_process_is_found_by_each_of_its_ids,
+    events_are_listed_by_state_in_pages
+);
 
 const PLACED: &str = "01a2ae7f-17da-779f-8a4f-7ea8640c34b3";
 const REMINDED: &str = "01a2ae7f-17da-779f-8a4f-7ea8640c34b4";

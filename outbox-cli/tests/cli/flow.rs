@@ -28,6 +28,7 @@ on_each_database!(
     cycles_long_ids_and_schedules_are_traced,
     the_real_run_searches_what_the_dry_run_left_out
 );
+outbox_tests::behind_pooler!(a_lost_event_is_found_and_republished);
 
 #[domain_event(version = 1)]
 pub struct KiteOrdered {

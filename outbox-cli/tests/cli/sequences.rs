@@ -10,6 +10,7 @@ on_each_database!(
     a_gap_is_listed_and_passed,
     a_republish_for_a_stream_that_waits_suggests_no_skipping
 );
+outbox_tests::behind_pooler!(a_gap_is_listed_and_passed);
 
 #[domain_event(version = 1)]
 struct EntryBooked {

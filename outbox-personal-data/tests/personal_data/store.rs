@@ -344,3 +344,16 @@ fn released_migrations_are_unchanged() {
     let hashes = migrations.map(|sql| hex::encode(Sha256::digest(sql)));
     assert_eq!(hashes, released, "add a migration; never change one");
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
+async fn a_store_works_on_postgres_behind_a_pooler() {
+    outbox_tests::behind_pooler(async |fixture| {
+        let database = KeyDatabase {
+            pool: fixture.pool,
+            url: fixture.url,
+        };
+        an_erasure_destroys_one_key_and_keeps_its_first_note(database).await;
+    })
+    .await;
+}

@@ -19,6 +19,7 @@ mod migrations;
 mod notes;
 mod notifications;
 mod old_data;
+mod pooler;
 mod releases;
 mod restrictions;
 mod routing;

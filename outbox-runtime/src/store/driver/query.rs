@@ -82,7 +82,8 @@ impl<'a> Query<'a> {
         self
     }
 
-    /// Makes the database plan the statement for these values.
+    /// Makes the database plan the statement for these values. On PostgreSQL, that costs one more round trip, or three
+    /// outside of a transaction.
     pub(in crate::store) const fn uncached(mut self) -> Self {
         self.is_cached = false;
         self

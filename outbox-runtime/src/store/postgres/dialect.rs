@@ -3,7 +3,7 @@ use std::time::Duration;
 
 use sqlx::error::{BoxDynError, DatabaseError};
 use sqlx::postgres::{PgArguments, PgConnection, PgDatabaseError, PgQueryResult, PgRow, Postgres};
-use sqlx::{Arguments, Executor, Row as _, Type, ValueRef};
+use sqlx::{Arguments, Connection, Executor, Row as _, Type, ValueRef};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
@@ -95,12 +95,15 @@ impl Dialect for Postgres {
         connection: &mut PgConnection,
         request: Request<'_>,
     ) -> SqlResult<Response<Self::Row>> {
-        let mut response = Response::empty();
-        for sql in request.statements {
-            let results = connection.fetch_many(request.numbered::<Self>(sql)?);
-            response = Response::collect(results, PgQueryResult::rows_affected).await?;
+        if request.is_cached || connection.is_in_transaction() {
+            return run_statements(connection, request).await;
         }
-        Ok(response)
+        // sqlx parses an uncached statement as the unnamed one, and runs it in a second round trip. Only a transaction
+        // keeps a pooler from sending the two to different server connections. A named statement would need none, but
+        // PgBouncer keeps it, and so PostgreSQL could keep its plan.
+        let mut transaction = connection.begin().await?;
+        let response = run_statements(&mut transaction, request).await?;
+        transaction.commit().await.map(|()| response)
     }
 
     fn classify_error(error: &(dyn DatabaseError + 'static)) -> Option<ErrorClass> {
@@ -124,6 +127,18 @@ impl Dialect for Postgres {
         };
         Some(ErrorClass { cause, ..class })
     }
+}
+
+async fn run_statements(
+    connection: &mut PgConnection,
+    request: Request<'_>,
+) -> SqlResult<Response<PgRow>> {
+    let mut response = Response::empty();
+    for sql in request.statements {
+        let results = connection.fetch_many(request.numbered::<Postgres>(sql)?);
+        response = Response::collect(results, PgQueryResult::rows_affected).await?;
+    }
+    Ok(response)
 }
 
 impl Row for PgRow {

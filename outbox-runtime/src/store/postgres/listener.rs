@@ -15,6 +15,9 @@ use crate::store::{Names, Signals, SqlResult};
 const CHANNEL: &str = "SELECT 'outbox_' || $1::text::regclass::oid::text";
 pub(super) const NOTIFY: &str = "SELECT pg_notify('outbox_' || $1::text::regclass::oid::text, $2)";
 
+/// The payload with which a listener tests its connection. It names no signal.
+const PROBE: &str = "probe";
+
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(10);
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(1);
 
@@ -32,22 +35,32 @@ pub(super) async fn listen(
         .idle_timeout(None)
         .max_lifetime(None)
         .connect_lazy_with((*pool.connect_options()).clone());
-    let result = listen_on(&own, &channel, signals).await;
+    let result = listen_on(&own, pool, &channel, signals).await;
     // The connection may be dead.
     let _ = timeout(CLOSE_TIMEOUT, own.close()).await;
     result
 }
 
-async fn listen_on(own: &PgPool, channel: &str, signals: &Signals) -> SqlResult<Infallible> {
+/// Behind a pooler in transaction mode, `LISTEN` succeeds, but notifications don't arrive. So the process keeps polling
+/// until it has received a probe from another connection.
+async fn listen_on(
+    own: &PgPool,
+    pool: &PgPool,
+    channel: &str,
+    signals: &Signals,
+) -> SqlResult<Infallible> {
     let mut listener = PgListener::connect_with(own).await?;
     listener.eager_reconnect(false);
     in_time(listener.listen(channel)).await?;
-    let _listening = signals.listening();
+    let probe = sqlx::query("SELECT pg_notify($1, $2)").bind(channel);
+    in_time(probe.bind(PROBE).execute(pool)).await?;
+    let mut listening = None;
     loop {
         tokio::select! {
-            received = listener.try_recv() => {
-                signals.receive(received?.ok_or(sqlx::Error::WorkerCrashed)?.payload());
-            }
+            received = listener.try_recv() => match received?.ok_or(sqlx::Error::WorkerCrashed)?.payload() {
+                PROBE => _ = listening.get_or_insert_with(|| signals.listening()),
+                payload => signals.receive(payload),
+            },
             // A NAT drops an idle connection without a reset. The ping prevents that, and notices it.
             () = signals.ping_listener.notified() => in_time(listener.acquire().await?.ping()).await?,
         }

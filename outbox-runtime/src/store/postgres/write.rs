@@ -217,7 +217,8 @@ async fn lock_first(
                 .first()
                 .and_then(|row| batch.arguments.get(row.statement));
             let sql = AssertSqlSafe(lock_statement(run.iter().copied()));
-            // The same text can come with other arguments, so the statement is not kept.
+            // The same text can come with other arguments, so the statement is not kept. That is safe behind a pooler,
+            // because a batch with several statements is written in a transaction.
             let query = sqlx::query_with(sql, arguments.cloned().unwrap_or_default());
             query.persistent(false).execute(&mut *connection).await?;
         }

@@ -20,6 +20,10 @@ on_each_database!(
     #[ci(postgres, mysql)]
     a_stopped_reader_delays_no_timeout_of_a_saga,
 );
+outbox_tests::behind_pooler!(
+    a_stopped_reader_delays_nobody_and_keeps_its_events_until_it_is_forgotten,
+    a_stopped_reader_delays_no_timeout_of_a_saga,
+);
 
 async fn any_roles_share_the_work_and_copy_no_row<DB: SiteDb>(fixture: Fixture<DB>) {
     let mut site = Site::new(fixture).await;

@@ -123,7 +123,7 @@ lives! {
     on_postgres: postgres, in_process(), 2..4;
     database_on_sqlite: sqlite, database(), 4..5;
     #[ignore = "needs PostgreSQL"]
-    database_on_postgres: postgres, database(), 5..7;
+    database_on_postgres: postgres, database(), 5..6;
     #[cfg(feature = "mysql")]
     #[ignore = "needs MySQL"]
     on_mysql: mysql, in_process(), 8..9;
@@ -133,6 +133,13 @@ lives! {
     #[cfg(feature = "nats")]
     #[ignore = "needs PostgreSQL and NATS"]
     on_nats: postgres, real::<outbox_tests::brokers::Nats>(), 7..8;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
+async fn database_on_postgres_behind_pooler() {
+    outbox_tests::behind_pooler(async |fixture| Box::pin(play(fixture, database(), 6, None)).await)
+        .await;
 }
 
 mod shapes {

@@ -24,6 +24,7 @@ on_each_database!(
     it_is_refused_if_it_could_stop_another_job,
     a_cancelled_job_leaves_the_queue_of_its_rate_limit,
 );
+outbox_tests::behind_pooler!(a_running_job_stops_and_a_payment_does_not);
 
 async fn a_failing_job_ends_at_once_and_frees_its_aggregate<DB: TestDatabase>(
     fixture: Fixture<DB>,

@@ -16,6 +16,7 @@ on_each_database!(
     a_handle_is_that_of_the_last_event_for_its_consumer,
     a_consumer_keeps_its_jobs_when_it_is_renamed,
 );
+outbox_tests::behind_pooler!(a_job_shows_each_state_with_its_attempts_and_its_error);
 
 async fn a_job_shows_each_state_with_its_attempts_and_its_error<DB: TestDatabase>(
     fixture: Fixture<DB>,
@@ -125,7 +126,7 @@ async fn a_handle_is_that_of_the_last_event_for_its_consumer<DB: TestDatabase>(
     uow.commit().await.unwrap();
 
     let statement = outbox.statement(MessageContext::new());
-    let unwritten = statement.raise(Wanted { number: 3, step });
+    let mut unwritten = statement.raise(Wanted { number: 3, step });
     let unwritten = unwritten.job_for("job.plain").unwrap();
     let statuses = outbox.job_statuses([&later, &unwritten, &now]).await;
     assert_eq!(

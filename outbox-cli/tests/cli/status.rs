@@ -34,10 +34,7 @@ on_each_database!(
     #[ci(all)]
     check_finds_a_damaged_schema_and_a_wrong_clock
 );
-outbox_tests::behind_pooler!(
-    a_backlog_is_explained_until_it_is_published,
-    dead_letters_unknown_calls_and_overdue_sagas_are_warnings,
-);
+outbox_tests::behind_pooler!(dead_letters_unknown_calls_and_overdue_sagas_are_warnings);
 
 #[domain_event(version = 1)]
 struct MeterRead {

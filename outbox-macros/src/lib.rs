@@ -179,8 +179,7 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `archive = "deleted_at"` | Removing a child sets this column to the current time. | rows are deleted |
 ///
 /// Every other field is stored in one column, and needs sqlx's `Type`, `Encode` and `Decode`. If no enabled
-/// database can store it, it has a warning, and code that stores the aggregate does not build.
-/// The attribute adds a private method `raise` to the struct.
+/// database can store it, it has a warning, and code that stores the aggregate does not build. The struct gets a private method `raise`.
 #[proc_macro_attribute]
 pub fn aggregate(arguments: TokenStream, item: TokenStream) -> TokenStream {
     expand("aggregate", arguments, item, aggregate::aggregate)

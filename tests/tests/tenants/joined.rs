@@ -108,7 +108,7 @@ async fn check(outbox: Outbox<Postgres>, begins: [&'static str; 3]) {
                 Outcome::OwnSqlCommitted | Outcome::OwnSqlRolledBack
             );
             match play(uow, outcome).await {
-                Err(Error::Isolation { .. }) if is_blue && has_own_sql => {}
+                Err(Error::Isolation(_)) if is_blue && has_own_sql => {}
                 Ok(()) if !(is_blue && has_own_sql) => {}
                 result => panic!("{begin}, {outcome:?}: {result:?}"),
             }

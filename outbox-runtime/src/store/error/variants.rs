@@ -344,13 +344,9 @@ pub enum Error {
         /// The problem and its remedy.
         reason: String,
     },
-    /// The database would not keep the rows of [tenants](crate::Tenants) apart.
-    #[error("{reason}")]
-    #[non_exhaustive]
-    Isolation {
-        /// The problem and its remedy.
-        reason: String,
-    },
+    /// The database would not keep the rows of [tenants](crate::Tenants) apart. The text has the cause and its remedy.
+    #[error("{0}")]
+    Isolation(String),
     /// The outbox tables are missing or outdated.
     #[error(
         "the outbox tables are at migration {found}, but this program needs {needed}; \

@@ -27,7 +27,7 @@ pub(crate) const ACCOUNTS: i64 = 10_000;
 
 pub(super) const CONSUMER: &str = "bench.on-postgres";
 pub(super) const GROUPED: &str = "bench.in-batches";
-const SLICES: &str = "bench.slices";
+pub(super) const SLICES: &str = "bench.slices";
 
 pub(crate) const INSERT: &str =
     "INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type)

@@ -12,7 +12,7 @@ use crate::service::Service;
 
 /// The web console for one or more services. The [crate's documentation](crate) has an example.
 ///
-/// It keeps no state between requests, so it works behind a load balancer. Without [`access`](Self::access), it does
+/// Each instance can answer each request, so it works behind a load balancer. Without [`access`](Self::access), it does
 /// not compile:
 ///
 /// ```compile_fail,E0277

@@ -27,13 +27,12 @@ const MAX_FORM_BYTES: usize = 1 << 20;
 const TIMEOUT: Duration = Duration::from_secs(15);
 /// The console shares the service's pool, and must leave connections for the service.
 const MAX_READS: usize = 2;
-const MAX_CHANGES: usize = 2;
 
 struct Shared {
     services: Arc<[Service]>,
     rule: Box<dyn AccessRule>,
     reads: Semaphore,
-    changes: Arc<Semaphore>,
+    changes: change::Runs,
 }
 
 pub(crate) fn router(services: Vec<Service>, rule: Box<dyn AccessRule>) -> Router {
@@ -41,7 +40,7 @@ pub(crate) fn router(services: Vec<Service>, rule: Box<dyn AccessRule>) -> Route
         services: services.into(),
         rule,
         reads: Semaphore::new(MAX_READS),
-        changes: Arc::new(Semaphore::new(MAX_CHANGES)),
+        changes: change::Runs::new(),
     };
     Router::new()
         .route("/", any(respond))

@@ -100,12 +100,17 @@ fn subject(run: &AuditEntry) -> String {
         .first()
         .filter(|_| run.event_types.len() == 1)
         .map_or("messages", String::as_str);
+    let aggregates = run
+        .aggregates
+        .iter()
+        .map(|it| format!("; {} {}", it.aggregate_type, it.aggregate_id));
     match (&run.saga_id, run.messages) {
         (Some(id), _) => format!("saga {consumers} {id}"),
         (None, 0) => consumers,
         (None, number) => format!(
-            "{} {events} for {consumers}",
-            count(number, MAX_COUNT.into())
+            "{} {events} for {consumers}{}",
+            count(number, MAX_COUNT.into()),
+            super::messages::shorten(&String::from_iter(aggregates), 120)
         ),
     }
 }

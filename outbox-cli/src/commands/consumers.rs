@@ -128,6 +128,17 @@ impl Report for List<'_> {
 
 pub(super) fn write_backlogs(consumers: &[ConsumerStatus], text: &mut Text) {
     for consumer in consumers {
+        let counts = consumer
+            .conditions
+            .iter()
+            .map(|(condition, jobs)| format!("{condition}: {}", HumanCount(*jobs)));
+        if !consumer.conditions.is_empty() {
+            let name = super::messages::consumer(Some(&consumer.name));
+            text.line(format!(
+                "Parked for {name}: {}",
+                Vec::from_iter(counts).join("; ")
+            ));
+        }
         // A queue includes the backlog.
         if let Some(queue) = &consumer.job_queue {
             text.line(format!("{}: {queue}.", consumer.name));

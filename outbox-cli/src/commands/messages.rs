@@ -202,7 +202,7 @@ impl Report for OfService<'_, Page> {
         let row = |message: &ParkedMessage| {
             [
                 message.id.to_string(),
-                message.state.as_str().to_owned(),
+                message.condition.to_string(),
                 consumer(message.consumer.as_deref()),
                 shorten(message.tenant.as_deref().unwrap_or_default(), 100),
                 shorten(&message.event_type, 60),

@@ -5,6 +5,7 @@ use outbox_runtime::inspect::{
     AggregateHistory, FoundBy, ProblemKind, PublishState, SearchLimit, Trace, TraceProblem,
     TraceStep, TracedSaga,
 };
+use outbox_runtime::jobs::JobCondition;
 use serde::Serialize;
 use time::{Date, UtcOffset};
 
@@ -50,6 +51,12 @@ impl Args {
 impl Report for Traced {
     fn write(&self, text: &mut Text) {
         let Self { trace, problems } = self;
+        for history in trace.namesakes() {
+            text.line(format!(
+                "This id is a correlation id, and also names {}.",
+                history.title()
+            ));
+        }
         let histories = shown_histories(trace);
         for history in histories {
             write_history(text, trace, history);
@@ -182,8 +189,8 @@ fn write_step(text: &mut Text, trace: &Trace, step: &TraceStep, date: &mut Optio
         facts.join(", ")
     ));
     let mut detail = |line: String| text.line(format!("{:12}{indent}{line}", ""));
-    if let Some(ParkedMessage { state, id, .. }) = &step.parked {
-        detail(format!("-> the relay: {}, message {id}", state.as_str()));
+    if let Some(ParkedMessage { condition, id, .. }) = &step.parked {
+        detail(format!("-> the relay: {condition}, message {id}"));
     }
     for consumer in &step.republished_for {
         detail(format!("republished for {consumer}"));
@@ -191,6 +198,22 @@ fn write_step(text: &mut Text, trace: &Trace, step: &TraceStep, date: &mut Optio
     for delivery in &step.deliveries {
         let (recipient, state) = (delivery.recipient(), delivery.describe(step));
         detail(format!("-> {recipient}: {state}"));
+        if delivery.condition == JobCondition::FailedForGood
+            && let Some(cause) = delivery
+                .parked
+                .as_ref()
+                .and_then(|it| it.last_cause.as_ref())
+        {
+            detail(format!("   {}", shorten(cause, MAX_CAUSE)));
+        }
+        for note in &delivery.notes {
+            let action = note.action.as_str();
+            detail(format!(
+                "   {action} by {}: {}",
+                note.operator,
+                shorten(&note.reason, MAX_CAUSE)
+            ));
+        }
         for call in &delivery.calls {
             let (id, name, state) = (call.id, &call.name, call.shown_state());
             detail(format!("   external call {id} {name}: {state}"));

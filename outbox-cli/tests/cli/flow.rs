@@ -159,7 +159,7 @@ async fn a_trace_shows_timeouts_and_operators_as_causes<DB: TestDatabase>(fixtur
     );
     assert_fields(
         &trace["steps"][0]["deliveries"][0],
-        "at calls consumer group may_be_duplicate parked service state",
+        "at calls condition consumer group may_be_duplicate parked service state",
     );
 }
 

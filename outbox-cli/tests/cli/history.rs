@@ -61,7 +61,7 @@ async fn each_event_is_shown_with_its_consumers_and_its_process<DB: TestDatabase
         "outbox trace request-0",
         "-> parcel.mail in test: dead, message 1",
         "outbox trace request-2",
-        "-> parcel.mail in test: waiting, message 2",
+        "-> parcel.mail in test: waits behind a stuck job, message 2",
         "outbox trace request-3",
         "Reminded (test, due ",
         "outbox trace later",

@@ -9,6 +9,8 @@
 mod backups;
 mod command;
 #[cfg(feature = "console")]
+mod conditions;
+#[cfg(feature = "console")]
 mod console;
 mod contracts;
 mod delays;

@@ -187,6 +187,13 @@ async fn a_long_handler_and_the_events_behind_it_are_in_progress<DB: TestDatabas
     expect(url, "request-0", "running", "parcel.mail in test: running").await;
     expect(url, "request-1", "waits_behind", "behind an earlier job").await;
     outbox(url, "trace p-1 --grace 0s").await.check(0, &[]);
+    // The reader can't pass the running event, but a later one that needs no handler is finished.
+    let neighbour = "INSERT INTO outbox_message (event_type, aggregate_type, aggregate_id, correlation_id, payload)
+        VALUES ('ParcelWeighed', 'Parcel', 'p-1', 'unrelated', '{}')";
+    fixture.run_sql(neighbour).await;
+    outbox(url, "trace unrelated --grace 0s")
+        .await
+        .check(0, &["test, published", "Nothing is stuck"]);
     gate.send_replace(true);
     eventually!(verdict(url, "request-1").await == (0, Value::Null));
     app.shutdown().await.unwrap();
@@ -218,14 +225,16 @@ async fn a_handler_explains_only_later_events_of_its_consumer<DB: TestDatabase>(
     expect(url, "behind", "waits_behind", "behind an earlier job").await;
     expect(url, "queued", "waits_for_slot", "slot of `concurrency`").await;
     assert_eq!(verdict(url, "lost").await, (1, Value::Null));
-    for change in [
-        "is_on_time = false",
-        "is_on_time = true, consumer = 'other'",
-    ] {
-        let update = format!("UPDATE inbox_running SET {change}");
-        fixture.run_sql(&update).await;
-        for id in ["running", "behind", "queued"] {
-            assert_eq!(verdict(url, id).await, (1, Value::Null), "{change}: {id}");
-        }
+    // Without a timeout of its own, the handler is not on time, but it still runs.
+    fixture
+        .run_sql("UPDATE inbox_running SET is_on_time = false")
+        .await;
+    expect(url, "running", "running", "parcel.mail in test: running").await;
+    expect(url, "behind", "waits_behind", "behind an earlier job").await;
+    fixture
+        .run_sql("UPDATE inbox_running SET consumer = 'other'")
+        .await;
+    for id in ["running", "behind", "queued"] {
+        assert_eq!(verdict(url, id).await, (1, Value::Null), "{id}");
     }
 }

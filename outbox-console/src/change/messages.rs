@@ -1,23 +1,24 @@
 use maud::{Html, html};
 use outbox_runtime::dead_letters::{
-    MAX_COUNT, Note, OperatorAction, Outcome, ParkedId, Selection, Totals,
+    MAX_COUNT, Note, OperatorAction, Outcome, ParkedFilter, ParkedId, Selection, Totals,
 };
+use outbox_runtime::jobs::JobCondition;
 use outbox_runtime::operations::Mode;
 use time::OffsetDateTime;
 
 use super::progress::Progress;
 use super::{Change, Plan};
 use crate::failure::{Failure, Result};
-use crate::html::parts::{Tone, notice, table, with_code};
-use crate::html::values::{consumer, count, error, number, or_dash, parked_state, short};
+use crate::html::parts::{Tone, badge, notice, table, with_code};
+use crate::html::values::{consumer, count, error, number, or_dash, short, tone};
 use crate::link::{Link, Page};
 use crate::pages::messages::{filter, is_of_filter};
 use crate::request::Request;
 use crate::service::Outbox;
 
 /// The parameters beside those of the filter.
-const OWN: [&str; 7] = [
-    "service", "action", "id", "ticked", "process", "as_of", "total",
+const OWN: [&str; 9] = [
+    "job", "run", "service", "action", "id", "ticked", "process", "as_of", "total",
 ];
 
 pub(super) struct ChangeMessages {
@@ -43,23 +44,39 @@ impl ChangeMessages {
         let as_of = params.parse("as_of")?;
         let as_of = as_of.and_then(|nanos| OffsetDateTime::from_unix_timestamp_nanos(nanos).ok());
         let named = params.messages("id")?;
+        // A message id alone could also name the dead letter of another consumer.
+        let job = params.parse("job")?.filter(|_| named.is_empty());
+        let job = match job {
+            Some(id) => Some(
+                ParkedFilter::new()
+                    .parked()
+                    .message_id(id)
+                    .consumer(params.require("consumer")?),
+            ),
+            None => None,
+        };
+        let by_id = job.is_some() || !named.is_empty();
         let ids = request.service()?.read(|outbox| async move {
             let mut ids = Vec::new();
+            if let Some(job) = job {
+                let page = outbox.list_messages(&job, None, 1).await?;
+                ids.extend(page.messages.iter().map(|it| it.id));
+            }
             for id in named {
                 ids.extend(id.parked_ids(&*outbox).await?);
             }
             Ok(ids)
         });
         let ids = ids.await?;
-        let selection: Selection = match params.get("id") {
-            Some(_) => ids.iter().copied().collect(),
+        let selection: Selection = match by_id {
+            true => ids.iter().copied().collect(),
             // The empty filter would select all dead letters.
-            None if params.get("ticked").is_some() => {
+            false if params.get("ticked").is_some() => {
                 return Err(Failure::invalid(
                     "no message is ticked; go back, and tick at least one",
                 ));
             }
-            None => filter(params)?.into(),
+            false => filter(params)?.into(),
         };
         Ok(Self {
             action,
@@ -167,12 +184,19 @@ impl ChangeMessages {
         let message = outcome.message.as_ref();
         [
             html! { (or_dash(message.map(|it| short(&it.event_type)))) small { "message " (outcome.id) } },
-            or_dash(message.map(|it| parked_state(it.state))),
+            or_dash(
+                message.map(|it| badge(it.condition.map_or(Tone::Plain, tone), &it.shown_state())),
+            ),
             or_dash(message.map(|it| short(consumer(it.consumer.as_deref())))),
             or_dash(message.and_then(|it| it.aggregate_id.as_deref()).map(short)),
             or_dash(message.map(|it| count(it.behind))),
             match outcome.refusal {
                 Some(refusal) => html! { strong { "refused: " } (refusal) },
+                None if message.is_some_and(|it| it.condition == Some(JobCondition::Running))
+                    && self.is_final() =>
+                {
+                    html! { strong { "would be stopped and discarded" } }
+                }
                 None => html! { "would be " (self.result()) },
             },
         ]

@@ -6,22 +6,23 @@ mod calls;
 mod consumers;
 mod messages;
 mod progress;
+mod runs;
 mod sagas;
 mod schedules;
-
-use std::sync::Arc;
 
 use axum::http::StatusCode;
 use axum::response::Response;
 use maud::{Html, html};
 use outbox_runtime::dead_letters::{Note, OperatorAction};
 use outbox_runtime::saga::SagaAction;
-use tokio::sync::Semaphore;
+use uuid::Uuid;
 
 use self::calls::SettleCall;
 use self::consumers::PauseConsumer;
 use self::messages::ChangeMessages;
-use self::progress::Progress;
+use self::progress::{Progress, Running};
+use self::runs::RunKey;
+pub(crate) use self::runs::Runs;
 use self::sagas::ChangeSaga;
 use self::schedules::{EndSchedule, RaiseTick};
 use crate::failure::{Failure, Result};
@@ -30,6 +31,9 @@ use crate::html::parts::{self, card};
 use crate::link::{Link, Page, Params};
 use crate::request::Request;
 use crate::service::{Outbox, in_time};
+
+const ALREADY_SENT: &str =
+    "This change was sent before, and was not repeated. The audit shows what it has done.";
 
 trait Change: Send + Sync + 'static {
     /// The label of its button.
@@ -72,11 +76,7 @@ impl Plan {
 }
 
 /// `form` is empty for `GET`.
-pub(crate) async fn respond(
-    request: &Request,
-    form: &Params,
-    changes: &Arc<Semaphore>,
-) -> Result<Response> {
+pub(crate) async fn respond(request: &Request, form: &Params, changes: &Runs) -> Result<Response> {
     let params = &request.params;
     let messages = |action| ChangeMessages::parse(action, request);
     let consumer = |pauses| PauseConsumer::parse(pauses, params);
@@ -116,7 +116,7 @@ pub(crate) async fn respond(
 struct Step<'a> {
     request: &'a Request,
     form: &'a Params,
-    changes: &'a Arc<Semaphore>,
+    changes: &'a Runs,
 }
 
 impl Step<'_> {
@@ -135,15 +135,21 @@ impl Step<'_> {
         let note = self.form.get("reason").map(|it| Note::new(operator, it));
         let refusal = match note {
             Some(Ok(note)) => {
-                let permit = Arc::clone(self.changes).try_acquire_owned().map_err(|_| {
-                    let text = "other changes are running, so nothing was changed; try again when they have ended";
-                    Failure::new(StatusCode::SERVICE_UNAVAILABLE, text)
-                })?;
-                let apply = |progress: Progress| async move {
-                    let _permit = permit;
-                    change.apply(&outbox, note, &progress).await
+                let run = request.params.parse("run")?.unwrap_or_else(Uuid::now_v7);
+                let key = RunKey {
+                    run,
+                    operator: operator.to_owned(),
                 };
-                return Ok(progress::respond(request, title, back, apply).await);
+                let running = self.changes.find_or_start(key, |permit| {
+                    Running::start(|progress| async move {
+                        let _permit = permit;
+                        if outbox.has_run(run).await? {
+                            return Ok(html! { p { (ALREADY_SENT) } });
+                        }
+                        change.apply(&outbox, note.with_run(run), &progress).await
+                    })
+                })?;
+                return Ok(progress::respond(request, title, back, running).await);
             }
             Some(Err(error)) => Some(Failure::invalid(error.to_string())),
             None => None,
@@ -159,7 +165,7 @@ impl Step<'_> {
             (card("Dry run", &plan.description))
             @if let Some(link) = &plan.confirm {
                 section.card {
-                    form.confirm method="post" action=(link) {
+                    form.confirm method="post" action=(link.clone().with("run", Uuid::now_v7())) {
                         (plan.fields)
                         label {
                             "Reason. The audit shows it with your name, " (operator) "."

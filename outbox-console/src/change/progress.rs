@@ -1,4 +1,4 @@
-//! Runs a change in a task of its own, and sends its progress as a growing page. That needs no script and no state.
+//! Runs a change in a task of its own, and sends its progress as a growing page. That needs no script.
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -7,10 +7,10 @@ use std::time::Duration;
 use axum::body::Body;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
-use futures_util::{StreamExt, stream};
+use futures_util::future::{BoxFuture, Shared};
+use futures_util::{FutureExt, StreamExt, stream};
 use maud::{Html, html};
 use tokio::sync::watch;
-use tokio::task::JoinHandle;
 use tokio::time::timeout;
 
 use crate::failure::{Failure, Result};
@@ -53,24 +53,52 @@ impl Progress {
     }
 }
 
-pub(super) async fn respond<F>(
+/// A change in its task. Each request for it has a clone.
+#[derive(Clone)]
+pub(super) struct Running {
+    progress: Progress,
+    result: Shared<BoxFuture<'static, Result<Html>>>,
+}
+
+impl Running {
+    pub(super) fn start<F>(apply: impl FnOnce(Progress) -> F) -> Self
+    where
+        F: Future<Output = Result<Html>> + Send + 'static,
+    {
+        let progress = Progress(Arc::default());
+        let change = apply(progress.clone());
+        let watched = progress.clone();
+        let task = tokio::spawn(async move {
+            tokio::select! {
+                result = change => result,
+                () = watched.stalls() => Err(stopped()),
+            }
+        });
+        let result = task.map(|result| result.unwrap_or_else(|_| Err(stopped())));
+        Self {
+            progress,
+            result: result.boxed().shared(),
+        }
+    }
+
+    /// Whether a request has seen its failure.
+    pub(super) fn has_failed(&self) -> bool {
+        self.result.peek().is_some_and(Result::is_err)
+    }
+
+    /// Returns `None` if the change still runs after the interval.
+    async fn wait(&self) -> Option<Result<Html>> {
+        timeout(INTERVAL, self.result.clone()).await.ok()
+    }
+}
+
+pub(super) async fn respond(
     request: &Request,
     title: String,
     back: Link,
-    apply: impl FnOnce(Progress) -> F,
-) -> Response
-where
-    F: Future<Output = Result<Html>> + Send + 'static,
-{
-    let progress = Progress(Arc::default());
-    let (change, watched) = (apply(progress.clone()), progress.clone());
-    let mut task = tokio::spawn(async move {
-        tokio::select! {
-            result = change => result,
-            () = watched.stalls() => Err(stopped()),
-        }
-    });
-    if let Some(result) = wait(&mut task).await {
+    running: Running,
+) -> Response {
+    if let Some(result) = running.wait().await {
         let view = View {
             status: result
                 .as_ref()
@@ -79,22 +107,16 @@ where
         };
         return view.respond(&request.access, None);
     }
-    let beginning = View::new(title, progress.render()).begin(&request.access, None);
-    let updates = stream::unfold(Some((task, progress, back)), |state| async {
-        let (mut task, progress, back) = state?;
-        Some(match wait(&mut task).await {
+    let beginning = View::new(title, running.progress.render()).begin(&request.access, None);
+    let updates = stream::unfold(Some((running, back)), |state| async {
+        let (running, back) = state?;
+        Some(match running.wait().await {
             Some(result) => (finish(outcome(&result, &back)) + END, None),
-            None => (finish(progress.render()), Some((task, progress, back))),
+            None => (finish(running.progress.render()), Some((running, back))),
         })
     });
     let parts = stream::iter([beginning]).chain(updates);
     axum::response::Html(Body::from_stream(parts.map(Ok::<_, Infallible>))).into_response()
-}
-
-/// Returns `None` if the change still runs after the interval.
-async fn wait(task: &mut JoinHandle<Result<Html>>) -> Option<Result<Html>> {
-    let result = timeout(INTERVAL, task).await.ok()?;
-    Some(result.unwrap_or_else(|_| Err(stopped())))
 }
 
 fn stopped() -> Failure {

@@ -4,18 +4,19 @@
 //! On a phone, it becomes a list.
 
 use maud::{Html, html};
-use outbox_runtime::dead_letters::NextStep;
 use outbox_runtime::inspect::{
-    DeliveryState, EventDelivery, ProblemKind, PublishState, Trace, TraceProblem, TraceStep, text,
+    DeliveryState, EventDelivery, PublishState, Trace, TraceProblem, TraceStep, text,
 };
+use outbox_runtime::jobs::JobCondition;
 
-use super::parts::{Tone, badge, with_code};
-use super::values::{consumer, event_link, message_link, short};
+use super::parts::{Tone, badge, stop, with_code};
+use super::values::{consumer, event_link, message_link, short, time};
+use crate::request::Request;
 
 /// The column of events that are in none of the outboxes.
 const ELSEWHERE: &str = "(not in an outbox)";
 
-pub(crate) fn flow(trace: &Trace, problems: &[TraceProblem]) -> Html {
+pub(crate) fn flow(request: &Request, trace: &Trace, problems: &[TraceProblem]) -> Html {
     let mut columns = Vec::new();
     for step in &trace.steps {
         let consumers = step.deliveries.iter().map(|it| it.service.as_str());
@@ -26,6 +27,7 @@ pub(crate) fn flow(trace: &Trace, problems: &[TraceProblem]) -> Html {
         }
     }
     let picture = Picture {
+        request,
         trace,
         problems,
         columns,
@@ -40,20 +42,8 @@ pub(crate) fn flow(trace: &Trace, problems: &[TraceProblem]) -> Html {
     }
 }
 
-/// Whether a message only waits for its turn, as after a requeue or before its external call.
-pub(crate) fn is_tried_next(problem: &TraceProblem) -> bool {
-    matches!(&problem.kind, ProblemKind::Parked(message) if message.next_step() == NextStep::Nothing
-        || message.waits_for_rate && message.attempts == 0)
-}
-
-fn is_stuck(problem: Option<&TraceProblem>) -> bool {
-    problem.is_some_and(|problem| !is_tried_next(problem))
-}
-
 fn marker(problem: Option<&TraceProblem>) -> Html {
-    html! {
-        @if is_stuck(problem) { (badge(Tone::Bad, "Stuck here")) } @else if problem.is_some() { (badge(Tone::Warn, "Waits here")) }
-    }
+    html! { @if problem.is_some() { (badge(Tone::Bad, "Stuck here")) } }
 }
 
 pub(super) fn origin(step: &TraceStep) -> &str {
@@ -61,6 +51,7 @@ pub(super) fn origin(step: &TraceStep) -> &str {
 }
 
 struct Picture<'a> {
+    request: &'a Request,
     trace: &'a Trace,
     problems: &'a [TraceProblem],
     columns: Vec<&'a str>,
@@ -81,7 +72,10 @@ impl Picture<'_> {
         let node = |(place, delivery): &(usize, &EventDelivery)| {
             let problem = self.problem(index, Some(*place));
             let column = self.column(&delivery.service);
-            (column, delivery_node(self.trace, step, delivery, problem))
+            (
+                column,
+                delivery_node(self.request, self.trace, step, delivery, problem),
+            )
         };
         let mut nodes = deliveries.iter().map(node).peekable();
         let first = nodes.next_if(|(column, _)| *column != from);
@@ -131,7 +125,7 @@ impl Picture<'_> {
         let mut ancestors = before.filter(|(_, other)| other.depth < step.depth);
         let cause = ancestors.next().filter(|(distance, _)| *distance > 0);
         html! {
-            div.node.event.stuck[is_stuck(problem)] {
+            div.node.event.stuck[problem.is_some()] {
                 (marker(problem))
                 span.service { (self.trace.shown_name(origin(step))) }
                 strong { (event_name(step)) }
@@ -166,14 +160,19 @@ pub(super) fn publish_state(step: &TraceStep) -> Html {
 pub(super) fn at_relay(step: &TraceStep) -> Html {
     html! {
         @if let Some(message) = &step.parked {
-            small { a href=(message_link(origin(step), message.id)) { (message.state.as_str()) ", message " (message.id) } }
+            small { a href=(message_link(origin(step), message.id)) { (with_code(&message.condition.to_string())) ", message " (message.id) } }
         }
     }
 }
 
 /// What became of an event at a consumer, and its external calls.
-pub(super) fn outcome(step: &TraceStep, delivery: &EventDelivery) -> Html {
+pub(super) fn outcome(request: &Request, step: &TraceStep, delivery: &EventDelivery) -> Html {
     let state = with_code(&delivery.describe(step));
+    let failed = delivery
+        .parked
+        .as_ref()
+        .filter(|_| delivery.condition == JobCondition::FailedForGood);
+    let final_error = failed.and_then(|message| message.last_cause.as_deref());
     html! {
         small {
             @if let Some(message) = &delivery.parked {
@@ -183,10 +182,18 @@ pub(super) fn outcome(step: &TraceStep, delivery: &EventDelivery) -> Html {
             }
         }
         @for call in &delivery.calls { small { "call " (call.name) ": " (call.shown_state()) } }
+        @if let Some(cause) = final_error { small.error { (short(cause)) } }
+        @for note in &delivery.notes {
+            small { (note.action.as_str()) " by " (note.operator) " at " (time(note.noted_at)) ": " (short(&note.reason)) }
+        }
+        @if delivery.condition == JobCondition::Running && !delivery.calls.is_empty() {
+            (stop(request, &delivery.service, &delivery.consumer, step.id))
+        }
     }
 }
 
 fn delivery_node(
+    request: &Request,
     trace: &Trace,
     step: &TraceStep,
     delivery: &EventDelivery,
@@ -197,11 +204,11 @@ fn delivery_node(
         DeliveryState::Handled | DeliveryState::Duplicate
     );
     html! {
-        div.node.delivery.done[is_done].stuck[is_stuck(problem)] {
+        div.node.delivery.done[is_done].stuck[problem.is_some()] {
             (marker(problem))
             span.service { (trace.shown_name(&delivery.service)) }
             strong { (short(consumer(Some(&delivery.consumer)))) }
-            (outcome(step, delivery))
+            (outcome(request, step, delivery))
         }
     }
 }

@@ -6,9 +6,13 @@ use outbox_runtime::inspect::{AggregateHistory, Trace, TraceStep};
 use super::flow::{at_relay, event_name, origin, outcome, publish_state};
 use super::parts::{card, table};
 use super::values::{or_dash, process, short, time};
+use crate::request::Request;
 
-pub(crate) fn history(trace: &Trace, history: &AggregateHistory) -> Html {
-    let rows = history.events.iter().map(|event| row(trace, event));
+pub(crate) fn history(request: &Request, trace: &Trace, history: &AggregateHistory) -> Html {
+    let rows = history
+        .events
+        .iter()
+        .map(|event| row(request, trace, event));
     let content = html! {
         p.muted {
             (history.events.len()) " event(s), the oldest first."
@@ -19,10 +23,10 @@ pub(crate) fn history(trace: &Trace, history: &AggregateHistory) -> Html {
     card(&format!("History of {}", short(&history.title())), content)
 }
 
-fn row(trace: &Trace, event: &TraceStep) -> [Html; 4] {
+fn row(request: &Request, trace: &Trace, event: &TraceStep) -> [Html; 4] {
     let id = event.correlation_id.as_deref();
     let consumers = html! {
-        @for delivery in &event.deliveries { div { (short(&delivery.recipient())) (outcome(event, delivery)) } }
+        @for delivery in &event.deliveries { div { (short(&delivery.recipient())) (outcome(request, event, delivery)) } }
     };
     [
         html! {

@@ -1,6 +1,7 @@
 //! Badges, tables, cards and forms.
 
 use maud::{Html, Output, ToHtml, html};
+use outbox_runtime::MessageId;
 use outbox_runtime::inspect::SearchLimit;
 
 use crate::failure::{Failure, Result};
@@ -122,6 +123,14 @@ pub(crate) fn action(request: &Request, label: &str, link: &Link) -> Html {
 
 pub(crate) fn change(service: &str, action: &str) -> Link {
     Page::Change.of(service).with("action", action)
+}
+
+/// The button that stops a running job. The dry run finds its parked message.
+pub(crate) fn stop(request: &Request, service: &str, consumer: &str, id: MessageId) -> Html {
+    let link = change(service, "discard")
+        .with("job", id)
+        .with("consumer", consumer);
+    action(request, "Stop", &link)
 }
 
 /// Links that set a parameter of the page, and return to its first rows.

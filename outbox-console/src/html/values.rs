@@ -2,11 +2,12 @@
 
 use maud::{Html, html};
 use outbox_runtime::MessageId;
-use outbox_runtime::dead_letters::{MAX_COUNT, ParkedId, ParkedState};
+use outbox_runtime::dead_letters::{MAX_COUNT, ParkedId, ParkedMessage};
 use outbox_runtime::inspect::{Status, text};
+use outbox_runtime::jobs::{JobCondition, JobState};
 use time::OffsetDateTime;
 
-use super::parts::{Tone, badge};
+use super::parts::{Tone, badge, with_code};
 use crate::link::{Link, Page};
 
 /// The characters of an error or a name in a list.
@@ -64,13 +65,27 @@ pub(crate) fn consumer(name: Option<&str>) -> &str {
     }
 }
 
-pub(crate) fn parked_state(state: ParkedState) -> Html {
-    let tone = match state {
-        ParkedState::Dead => Tone::Bad,
-        ParkedState::Retrying => Tone::Warn,
-        ParkedState::Waiting | ParkedState::Discarded => Tone::Plain,
-    };
-    badge(tone, state.as_str())
+pub(crate) const fn tone(condition: JobCondition) -> Tone {
+    match condition {
+        JobCondition::Running => Tone::Good,
+        JobCondition::Dead => Tone::Bad,
+        _ if condition.is_stuck() => Tone::Warn,
+        _ => Tone::Plain,
+    }
+}
+
+/// The condition of a message, and since when it runs.
+pub(crate) fn condition(message: &ParkedMessage) -> Html {
+    let is_retry = message.condition == JobCondition::Running && message.attempts > 0;
+    html! {
+        @if message.condition.state() == JobState::Waiting && message.condition != JobCondition::Interrupted {
+            (badge(tone(message.condition), "waiting")) small { (with_code(&message.condition.to_string())) }
+        } @else {
+            (badge(tone(message.condition), &message.condition.to_string()))
+        }
+        @if let Some(at) = message.running_since { small { "since " (time(at)) } }
+        @if is_retry { small { "attempt " (message.attempts + 1) } }
+    }
 }
 
 pub(crate) fn message_link(service: &str, id: ParkedId) -> Link {

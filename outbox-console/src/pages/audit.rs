@@ -5,7 +5,7 @@ use time::{Duration, OffsetDateTime};
 use crate::failure::Result;
 use crate::html::layout::View;
 use crate::html::parts::{self, table};
-use crate::html::values::{count, short, time};
+use crate::html::values::{count, process, short, time};
 use crate::request::Request;
 
 const PERIODS: [(&str, Duration); 3] = [
@@ -46,6 +46,7 @@ fn row(run: &AuditEntry) -> [Html; 5] {
     let about = html! {
         @if run.messages > 0 { (count(run.messages)) " × " (join(&mut run.event_types.iter())) " for " }
         (join(&mut run.consumers.iter()))
+        @for one in &run.aggregates { small { (short(&one.aggregate_type)) " " (process(&one.aggregate_id)) } }
         @if let Some(id) = &run.saga_id { " " (short(id)) }
         @for call in &run.calls { small { "call " (call.id) " " (call.name) " for " (short(&call.idempotency_key)) } }
     };

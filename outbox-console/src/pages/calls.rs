@@ -51,7 +51,9 @@ fn row(request: &Request, service: &str, call: &UnsettledCall) -> [Html; 4] {
         },
         html! { span.error { (or_dash(call.last_cause.as_deref().map(short))) } },
         html! {
-            @if !call.is_running {
+            @if call.is_running {
+                (parts::stop(request, service, &call.consumer, call.message_id))
+            } @else {
                 div.actions {
                     (action(request, "It happened", &settle("happened")))
                     (action(request, "It did not", &did_not_happen))

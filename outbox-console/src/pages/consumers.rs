@@ -32,7 +32,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
             }
             @if !status.running.is_empty() {
                 h3 { "Running for more than 5 seconds" }
-                (table(["Consumer", "Message", "Instance", "Since"], status.running.iter().map(|it| running(status, it)), ""))
+                (table(["Consumer", "Message", "Instance", "Since", ""], status.running.iter().map(|it| running(request, service, status, it)), ""))
             }
             @if !status.readers.is_empty() {
                 h3 { "Readers of the outbox" }
@@ -131,7 +131,10 @@ fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Html; 7] {
             }
         },
         html! { (rate(status.per_second)) },
-        list("parked", status.parked.total),
+        html! {
+            (list("parked", status.parked.total))
+            @for (condition, jobs) in &status.conditions { small { (parts::with_code(&condition.to_string())) ": " (number(*jobs)) } }
+        },
         list("dead", status.parked.dead),
         html! {
             div.actions {
@@ -145,12 +148,13 @@ fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Html; 7] {
     ]
 }
 
-fn running(status: &Status, one: &RunningMessage) -> [Html; 4] {
+fn running(request: &Request, service: &str, status: &Status, one: &RunningMessage) -> [Html; 5] {
     [
         html! { strong { (short(&one.consumer)) } small { (short(&one.event_type)) } },
         process(&one.message_id.to_string()),
         html! { (short(&one.process)) },
         html! { (time(status.read_at - one.running_for)) small { (text::duration(one.running_for)) } },
+        html! { @if one.call.is_some() { (parts::stop(request, service, &one.consumer, one.message_id)) } },
     ]
 }
 

@@ -1,15 +1,13 @@
 use maud::{Html, html};
-use outbox_runtime::dead_letters::{
-    NextStep, ParkReason, ParkedDetails, ParkedMessage, ParkedState, Refusal,
-};
+use outbox_runtime::dead_letters::{NextStep, ParkReason, ParkedDetails, ParkedMessage, Refusal};
 
 use super::messages::{of_consumer, tenant};
 use crate::failure::{Failure, Result};
 use crate::html::layout::View;
 use crate::html::parts::{self, Tone, action, card, table};
 use crate::html::values::{
-    aggregate, consumer, count, error, message_link, number, or_dash, parked_state, process, short,
-    time,
+    aggregate, condition, consumer, count, error, message_link, number, or_dash, process, short,
+    time, tone,
 };
 use crate::link::Page;
 use crate::request::Request;
@@ -35,13 +33,8 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
             [&note.operator, note.action.as_str(), &note.reason].map(|text| html! { (text) });
         [time(note.noted_at), operator, action, reason]
     });
-    let tone = match message.state {
-        ParkedState::Dead => Tone::Bad,
-        ParkedState::Retrying => Tone::Warn,
-        ParkedState::Waiting | ParkedState::Discarded => Tone::Plain,
-    };
     let body = html! {
-        (next_step(request, tone, &html! { strong { "This message is " (message.state.as_str()) "." } }, service, message))
+        (next_step(request, tone(message.condition), &heading(message), service, message))
         @for id in others { p { "It is also parked for another consumer: " a href=(message_link(service, id)) { "message " (id) } } }
         section.card { (fields(service, &details)) }
         (card("Failed attempts", table(["Attempt", "Time", "Error"], attempts, "No attempt has failed.")))
@@ -64,6 +57,16 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     Ok(View::new(title, body))
 }
 
+fn heading(message: &ParkedMessage) -> Html {
+    html! {
+        strong {
+            "This job: " (parts::with_code(&message.condition.to_string()))
+            @if let Some(at) = message.running_since { " since " (time(at)) }
+            "."
+        }
+    }
+}
+
 fn fields(service: &str, details: &ParkedDetails) -> Html {
     let message = &details.message;
     let aggregate = aggregate(
@@ -80,7 +83,7 @@ fn fields(service: &str, details: &ParkedDetails) -> Html {
         @if let Some(&next) = details.first_behind.first() { ", first " a href=(message_link(service, next)) { "message " (next) } }
     };
     parts::fields([
-        ("State", parked_state(message.state)),
+        ("State", condition(message)),
         (
             "Consumer",
             html! {
@@ -136,6 +139,8 @@ pub(super) fn next_step(
                     NextStep::WaitsBehind(first) => { a.button href=(message_link(service, first)) { "See message " (first) } },
                     NextStep::Nothing | NextStep::DeployHandler => {},
                     NextStep::WaitsForRate(_) => (change("Requeue", "requeue")),
+                    NextStep::WaitOrStop => (change("Stop", "discard")),
+                    NextStep::Resume | NextStep::CheckInstances => { a.button href=(Page::Consumers.of(service)) { "See the consumers" } },
                     step => (repairs(request, service, step, change)),
                 }
             }
@@ -181,7 +186,14 @@ fn advice(step: NextStep, message: &ParkedMessage) -> &'static str {
             "Discard it when the service has reacted to that event."
         }
         NextStep::WaitsForRate(_) => "Requeue it only if the limit was removed.",
-        _ if message.state == ParkedState::Discarded => "It is not tried again.",
-        _ => "It is tried next, unless its consumer is paused.",
+        NextStep::WaitOrStop => {
+            "It needs no operator. You can stop an external call that may be repeated."
+        }
+        NextStep::Resume => "An operator has paused its consumer.",
+        NextStep::CheckInstances => {
+            "Check that an instance with its consumer runs, and is healthy."
+        }
+        _ if message.condition.is_in_progress() => "It needs no operator.",
+        _ => "It is not tried again.",
     }
 }

@@ -6,7 +6,7 @@ use crate::failure::Result;
 use crate::html::layout::View;
 use crate::html::parts::{self, Tone, action, table};
 use crate::html::values::{
-    aggregate, consumer, count, message_link, or_dash, parked_state, process, short, time,
+    aggregate, condition, consumer, count, message_link, or_dash, process, short, time,
 };
 use crate::link::{Link, Page, Params};
 use crate::request::Request;
@@ -145,10 +145,9 @@ pub(super) fn list<'a>(
                 @if let Some(name) = &message.tenant { small { "tenant " (tenant(service, name)) } }
             },
             html! {
-                (parked_state(message.state))
+                (condition(message))
                 @if let Some(reason) = message.reason { small { "reason: " (reason.as_str()) } }
                 @if message.failure_event.is_some() { small { "failure event raised" } }
-                @if message.waits_for_rate { small { "for the rate limit" } }
                 @if message.behind > 0 { small { (count(message.behind)) " behind it" } }
             },
             html! { (short(consumer(message.consumer.as_deref()))) small { (time(message.parked_at)) } },

@@ -14,7 +14,16 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     let services = request.each(|outbox| async move { Ok(outbox.status().await?) });
     let body = parts::cards(request, &services.await?, |service, status: &Status| {
         let (relay, instances) = (&status.relay, status.instances.iter());
-        let free = status.shards.iter().filter(|it| it.owner.is_none()).count();
+        let is_running = |owner| {
+            instances
+                .clone()
+                .any(|it| it.owner == owner && it.expired_for.is_none())
+        };
+        let free = status
+            .shards
+            .iter()
+            .filter(|it| !it.owner.is_some_and(is_running))
+            .count();
         let events = Page::Events.of(service).with("state", "pending");
         let parked = of_consumer(Page::Messages.of(service).with("state", "parked"), None);
         html! {

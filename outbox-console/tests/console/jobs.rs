@@ -126,4 +126,9 @@ async fn final_failures_and_waiting_jobs_are_shown<DB: TestDatabase>(fixture: Fi
     let page = site.get("failures").await;
     page.check(200, &["Final failures", "export.upload", ESCAPED]);
     assert!(!page.html.contains("change?"), "{}", page.html);
+    let process = fixture
+        .texts("SELECT correlation_id FROM outbox_parked WHERE state = 'discarded'")
+        .await;
+    let page = site.get(&format!("process?id={}", process[0])).await;
+    page.check(200, &["failed for good, message", "no room for"]);
 }

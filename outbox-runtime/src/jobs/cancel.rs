@@ -97,7 +97,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
 
 impl StoredJob {
     const fn has_ended(&self) -> bool {
-        self.row.has_begun.is_some() || self.row.is_finished
+        self.row.has_begun.is_some() || self.row.has_key || self.row.is_discarded
     }
 
     fn key<'a>(&'a self, job: &'a JobHandle) -> JobKey<'a> {
@@ -121,7 +121,7 @@ async fn check_stored(
             return Err(refused(job, ABSENT));
         }
         Some(stored) if stored.has_ended() => return Ok(stored),
-        Some(stored) if stored.state != JobState::Unknown => stored,
+        Some(stored) if stored.condition.state() != JobState::Unknown => stored,
         _ => return Err(refused(job, UNKNOWN)),
     };
     let call = call.map_or("", |call| call.name);
@@ -147,7 +147,11 @@ async fn write(
     stored: &StoredJob,
 ) -> SqlResult<Option<bool>> {
     let key = stored.key(job);
-    let earlier = store.begin_cancellation(connection, key, stored.due_in + KEEP_FOR);
+    let earlier = store.begin_cancellation(
+        connection,
+        key,
+        stored.row.due_in.unwrap_or_default() + KEEP_FOR,
+    );
     if let Some(has_begun) = earlier.await? {
         return Ok(Some(has_begun));
     }
@@ -174,8 +178,11 @@ async fn write(
         store.update_call(connection, &row, Some("null")).await?;
     }
     let finished = store.finish_cancellation(connection, key, has_begun, wakes);
-    let may_run =
-        call_id.is_none() && !matches!(stored.state, JobState::Scheduled | JobState::Failed);
+    let may_run = call_id.is_none()
+        && !matches!(
+            stored.condition.state(),
+            JobState::Scheduled | JobState::Failed
+        );
     match finished.await {
         // A running handler holds the key, and the lane if it is a retry.
         Err(error) if may_run && classify(&error).cause == Cause::LockTimeout => Ok(None),

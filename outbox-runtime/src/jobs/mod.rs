@@ -36,3 +36,4 @@ mod status;
 pub use self::cancel::CancelOutcome;
 pub use self::handle::JobHandle;
 pub use self::status::{JobState, JobStatus};
+pub use crate::store::JobCondition;

@@ -1,15 +1,13 @@
-//! Derives the states of jobs from their inbox keys, parked messages, calls and events. `job_states.sql` has the rules.
+//! Reads the states of jobs for their service. `store/parking/condition.rs` has the rules.
 
 use std::fmt;
-use std::time::Duration;
 
-use serde::de::value::{Error as NameError, StrDeserializer};
 use serde::{Deserialize, Serialize};
 
 use super::JobHandle;
 use crate::handler::HandlerRegistration;
 use crate::inbox::resolve_names;
-use crate::store::{Backend, Error, JobRow, ParkReason, Session, Store};
+use crate::store::{Backend, Error, JobCondition, JobRow, ParkReason, Session, Store};
 use crate::unit_of_work::Outbox;
 
 const READING: &str = "reading the states of jobs";
@@ -44,12 +42,32 @@ impl fmt::Display for JobState {
     }
 }
 
+impl JobCondition {
+    /// The state without its reason.
+    pub const fn state(self) -> JobState {
+        use JobCondition::*;
+        match self {
+            Scheduled => JobState::Scheduled,
+            Sent | TriedNext | WaitsForSlot | WaitsForRate | WaitsBehind | Blocked | Paused
+            | NoHandler | NoWorker | Postponed | Interrupted => JobState::Waiting,
+            Running | Unconfirmed => JobState::Running,
+            Retrying => JobState::Retrying,
+            Handled | Duplicate => JobState::Done,
+            Dead | FailedForGood | Discarded => JobState::Failed,
+            Stopped | Cancelled => JobState::Cancelled,
+            Unknown => JobState::Unknown,
+        }
+    }
+}
+
 /// The result of [`Outbox::job_statuses`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct JobStatus {
     /// Where the job is.
     pub state: JobState,
+    /// The state with its reason, as operators see it.
+    pub condition: JobCondition,
     /// The number of its failed attempts. It is 0 again once the job is done.
     pub attempts: u32,
     /// The error of the last failed attempt, as operators see it: without passwords and the texts of the payload.
@@ -63,9 +81,7 @@ pub struct JobStatus {
 pub(super) struct StoredJob {
     /// The stored name.
     pub(super) consumer: String,
-    pub(super) state: JobState,
-    /// Zero unless it is scheduled.
-    pub(super) due_in: Duration,
+    pub(super) condition: JobCondition,
     pub(super) row: JobRow,
 }
 
@@ -92,7 +108,8 @@ impl<DB: Backend> Outbox<DB> {
         let read = read_jobs(&self.inner.store, &mut *connection, &jobs);
         let jobs = self.inner.unless_lost(READING, read).await?;
         let status = |job: StoredJob| JobStatus {
-            state: job.state,
+            state: job.condition.state(),
+            condition: job.condition,
             attempts: u32::try_from(job.row.attempts).unwrap_or(u32::MAX),
             last_error: job.row.last_error,
             park_reason: job.row.park_reason,
@@ -113,26 +130,29 @@ pub(super) async fn read_jobs(
     let names = resolve_names(HandlerRegistration::all().filter(is_asked), &list)?;
     let keys = (jobs.iter()).map(|job| (names.stored(&job.consumer), &job.message));
     let keys = Vec::from_iter(keys);
-    let rows = store.job_rows(connection, &keys).await.map_err(failed())?;
-    let unseen = jobs.iter().zip(&rows).filter(|one| one.1.state.is_none());
+    let rows = store
+        .job_rows(connection, &list, &keys)
+        .await
+        .map_err(failed())?;
+    let unseen = jobs
+        .iter()
+        .zip(&rows)
+        .filter(|one| JobCondition::of(one.1) == JobCondition::Unknown);
     let unseen = (unseen.map(|(job, _)| (&*job.process, job.message.id))).unzip();
     let events = store.waiting_events(connection, unseen).await;
     let events = events.map_err(failed())?;
-    let jobs = keys.into_iter().zip(rows).map(|((name, message), row)| {
-        let event = events.get(&message.id);
-        let state = match (&row.state, event) {
-            (Some(state), _) => JobState::deserialize(StrDeserializer::<NameError>::new(state))
-                .unwrap_or(JobState::Unknown),
-            (None, Some(Some(due_in))) if !due_in.is_zero() => JobState::Scheduled,
-            (None, Some(_)) if !row.is_absent => JobState::Waiting,
-            (None, _) => JobState::Unknown,
-        };
-        StoredJob {
-            consumer: name.to_owned(),
-            state,
-            due_in: event.copied().flatten().unwrap_or_default(),
-            row,
-        }
-    });
+    let jobs = keys
+        .into_iter()
+        .zip(rows)
+        .map(|((name, message), mut row)| {
+            row.due_in = events
+                .get(&message.id)
+                .map(|due_in| due_in.unwrap_or_default());
+            StoredJob {
+                consumer: name.to_owned(),
+                condition: JobCondition::of(&row),
+                row,
+            }
+        });
     Ok(jobs.collect())
 }

@@ -20,7 +20,9 @@ use crate::handler::HandlerRegistration;
 use crate::service::{Service, store_read};
 use crate::store::Session;
 use crate::store::commit::storable;
-use crate::store::{Backend, CallRow, CallState, Error, Signal, next_call_key};
+use crate::store::{
+    Backend, CallRow, CallState, Error, JobCondition, JobRef, Signal, next_call_key,
+};
 use crate::unit_of_work::Outbox;
 
 const MAX_LIMIT: u32 = 1_000;
@@ -273,12 +275,28 @@ impl Service {
         if calls.is_empty() {
             return Ok(calls);
         }
-        for (id, is_retried, aggregate_id, _) in
-            self.store.messages_of_calls(connection, &ids).await?
-        {
-            if let Some(call) = calls.iter_mut().find(|call| call.id == id) {
-                (call.is_retried, call.aggregate_id) =
-                    (is_retried && !call.is_running, aggregate_id);
+        let messages = self.store.messages_of_calls(connection, &ids).await?;
+        let mut unparked = Vec::new();
+        for call in &mut calls {
+            match messages.iter().find(|one| one.0 == call.id) {
+                Some((_, is_retried, aggregate_id, _)) => {
+                    call.is_retried = *is_retried && !call.is_running;
+                    call.aggregate_id.clone_from(aggregate_id);
+                }
+                None if !call.is_running => unparked.push(call),
+                None => {}
+            }
+        }
+        if !unparked.is_empty() {
+            // The broker redelivers the message of an interrupted call.
+            let list = self.store.consumer_list(connection).await?;
+            let jobs = unparked
+                .iter()
+                .map(|call| JobRef::new(&call.consumer, call.message_id.as_uuid()));
+            let jobs = Vec::from_iter(jobs);
+            let jobs = self.store.job_facts(connection, &list, &jobs).await?;
+            for (call, job) in unparked.into_iter().zip(jobs) {
+                call.is_retried = JobCondition::of(&job) == JobCondition::Interrupted;
             }
         }
         Ok(calls)

@@ -24,6 +24,7 @@ const REASON_BYTES: usize = 2_000;
 pub struct Note {
     operator: String,
     reason: String,
+    run: Option<Uuid>,
 }
 
 /// An invalid [`Note`].
@@ -65,7 +66,18 @@ impl Note {
         Ok(Self {
             operator: check("the operator", operator, OPERATOR_BYTES)?,
             reason: check("the reason", reason, REASON_BYTES)?,
+            run: None,
         })
+    }
+
+    /// Sets the id of the change in the audit. Default: a new one.
+    ///
+    /// A tool that can get a request twice, as after a double click, chooses the id with its dry run, and checks
+    /// [`has_run`](crate::operations::Operations::has_run) before the change.
+    #[must_use]
+    pub const fn with_run(mut self, run: Uuid) -> Self {
+        self.run = Some(run);
+        self
     }
 
     /// The name of the operator.
@@ -81,7 +93,7 @@ impl Note {
     /// The note as it is stored for a run.
     pub(super) fn row(&self, run: Uuid) -> NoteRow<'_> {
         NoteRow {
-            run,
+            run: self.run.unwrap_or(run),
             operator: &self.operator,
             reason: &self.reason,
         }

@@ -154,6 +154,16 @@ pub trait Operations: HasService + Debug + Send + Sync {
         self.__service().audit(since, operator, limit).await
     }
 
+    /// Whether the audit has a change with this [id](Note::with_run).
+    async fn has_run(&self, run: uuid::Uuid) -> Result<bool, Error> {
+        let notes = crate::service::store_read!(
+            self.__service(),
+            "reading the notes of operators",
+            audit_subjects(run, 1)
+        )?;
+        Ok(!notes.is_empty())
+    }
+
     /// Groups dead and retrying messages by cause and consumer. `limit` is the maximum number of groups, 1 to 10,000.
     /// The result also has the recent [final failures](crate::dead_letters::FinalCause).
     async fn message_causes(&self, limit: u32) -> Result<Causes, DeadLetterError> {

@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde::Serialize;
 use tokio::time::{Instant, timeout};
 
-use super::inspect::Pause;
+use super::inspect::{Pause, Status};
 use super::mode::Mode;
 use super::note::Note;
 use crate::saga::messages::TIMEOUT_EVENT;
@@ -33,7 +33,7 @@ pub struct PauseReport {
     pub dry_run: bool,
     /// `false` if the consumer already had the wanted state. For a dry run, whether the real run would change it.
     pub changed: bool,
-    /// The consumer's parked messages, up to [`Status::MAX_COUNTED`](crate::inspect::Status::MAX_COUNTED).
+    /// The consumer's parked messages without its dead letters, up to [`Status::MAX_COUNTED`].
     pub waiting: u64,
     /// The number of running instances that have the consumer.
     pub instances: u64,
@@ -240,7 +240,7 @@ impl Service {
             consumer: list.names.shown(stored).to_owned(),
             dry_run: false,
             changed: false,
-            waiting: parked.map_or(0, |parked| parked.parked),
+            waiting: parked.map_or(0, |parked| waiting(parked.parked, parked.dead)),
             instances: instances.len() as u64,
             paused,
             warnings,
@@ -268,6 +268,14 @@ fn is_change(list: &ConsumerList, consumer: &str, action: Action) -> Result<bool
         return Err(PauseError::Ended { consumer });
     }
     Ok(action == Action::Pause)
+}
+
+/// The number of parked messages that the end of a pause continues. A count at its ceiling stays there.
+pub(super) const fn waiting(parked: u64, dead: u64) -> u64 {
+    match parked {
+        Status::MAX_COUNTED.. => parked,
+        _ => parked.saturating_sub(dead),
+    }
 }
 
 fn has_handlers(list: &ConsumerList, stored: &str) -> bool {

@@ -6,15 +6,15 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::dead_letters::{Page, ParkedFilter, ParkedState};
-use super::inspect::{EventSearch, FoundEvents, Jobs};
+use super::inspect::{EventSearch, FoundEvents};
 use super::sagas::SagaDetails;
 use crate::domain::{Message, MessageId, Shard, Tenants};
 use crate::service::{Service, store_read};
 #[cfg(feature = "contracts")]
 use crate::store::inspect::payloads::StoredPayload;
 use crate::store::{
-    BrokerKind, CallRow, ConsumerList, Error, FlowEvent, KeyOwner, LogContent, LogRequest, Probe,
-    Receipt, ShardSet, Subscription,
+    BrokerKind, CallRow, ConsumerList, Error, FlowEvent, JobRef, JobRow, KeyOwner, LogContent,
+    LogRequest, MessageNote, Probe, Receipt, RunningMessage, ShardSet, Subscription,
 };
 
 const READING_INBOX: &str = "reading the consumer's inbox";
@@ -177,10 +177,20 @@ impl Service {
         read!(self, event_rows(scheduled, ids))
     }
 
-    pub(super) async fn jobs(&self, ids: &[Uuid]) -> Result<Jobs> {
-        let running = read!(self, running_messages())?;
-        let lanes = read!(self, waiting_lanes(ids))?;
-        Ok(Jobs { running, lanes })
+    pub(super) async fn running_messages(&self) -> Result<Vec<RunningMessage>> {
+        read!(self, running_messages())
+    }
+
+    pub(super) async fn job_facts(
+        &self,
+        list: &ConsumerList,
+        jobs: &[JobRef<'_>],
+    ) -> Result<Vec<JobRow>> {
+        read!(self, job_facts(list, jobs))
+    }
+
+    pub(super) async fn notes_of_messages(&self, ids: &[Uuid]) -> Result<Vec<MessageNote>> {
+        read!(self, notes_of_messages(ids))
     }
 
     pub(super) async fn tenancy(&self) -> Result<Option<Tenants>> {

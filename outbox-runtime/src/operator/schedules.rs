@@ -163,6 +163,17 @@ impl Service {
         let row = store.lock_recurring(connection, name).await;
         let row = row.map_err(failed)?.ok_or_else(|| not_found(name))?;
         let now = store.current_time(connection).await.map_err(failed)?;
+        let note = note.row(self.clock.new_id());
+        // The same request has reached two instances at once.
+        if !store
+            .audit_subjects(connection, note.run, 1)
+            .await
+            .map_err(failed)?
+            .is_empty()
+        {
+            transaction.rollback().await?;
+            return Ok(self.schedule(row, now));
+        }
         let schedule = self.with_extra_tick(self.schedule(row.clone(), now), now)?;
         let mut advance = Advance::of(&row);
         advance
@@ -173,7 +184,6 @@ impl Service {
             .raise_ticks(connection, &[advance], ahead)
             .await
             .map_err(failed)?;
-        let note = note.row(self.clock.new_id());
         store
             .add_note(connection, "raise_schedule", name, note)
             .await

@@ -34,7 +34,7 @@ pub(crate) struct LongRun {
     pub(crate) event_type: &'static str,
     pub(crate) call: Option<&'static str>,
     pub(crate) message_id: MessageId,
-    /// For this time, it is not late. Zero after a failure, and if a handler has not set its timeout.
+    /// For this time, it is not late. Usually zero after a failure, and zero if a handler has not set its timeout.
     pub(crate) on_time_for: Duration,
     /// The time of its event, unless the message is parked.
     pub(crate) occurred_at: Option<OffsetDateTime>,

@@ -71,7 +71,8 @@ pub use error::{Error, OnceError, UsageError};
 pub(crate) use inbox::consumer_names::ConsumerNames;
 pub(crate) use inbox::consumers::{ConsumerList, HandlerKey, RegisteredHandler, UNTIL_KNOWN};
 pub(crate) use inbox::consumers::{MAX_UNSEEN, MIN_UPTIME, SEEN_INTERVAL};
-pub(crate) use inbox::jobs::{HandlerRow, JobKey, JobRow};
+pub(crate) use inbox::job_row::JobRow;
+pub(crate) use inbox::jobs::{HandlerRow, JobKey, JobRef};
 pub(crate) use inbox::moves::MovedPart;
 pub(crate) use inbox::outcomes::AwaitedMessage;
 pub use inbox::outcomes::WaitOutcome;
@@ -85,7 +86,7 @@ pub(crate) use inbox::sequences::{NumberedMessage, StreamKey, StreamRequest, Str
 pub(crate) use inbox::unannounced::UnannouncedRow;
 pub(crate) use inspect::activity::{JournalInterval, Probe};
 pub(crate) use inspect::event_lookup::{EventConditions, EventLookup, EventSource};
-pub(crate) use inspect::flow::{FlowEvent, Receipt, Subscription};
+pub(crate) use inspect::flow::{FlowEvent, MessageNote, Receipt, Subscription};
 pub(crate) use inspect::republish::{EventCriteria, EventRequest, EventsToCopy, FoundEvent};
 pub(crate) use inspect::status::FindingRow;
 pub(crate) use inspect::status::{InstanceRow, RateRow, created_objects};
@@ -135,6 +136,7 @@ pub use mapping::{
 pub(crate) use mapping::{DumpedTable, TableDump, dump_mapped, dump_plain};
 pub use parking::ParkingStore;
 pub use parking::cause_id::CauseId;
+pub use parking::condition::JobCondition;
 pub(crate) use parking::dead_letters::{DeadLetterStore, ParkedRequest};
 pub(crate) use parking::failures::FailureRow;
 pub(crate) use parking::lookup::{Criteria, ParkedLookup};

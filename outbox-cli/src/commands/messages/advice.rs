@@ -59,6 +59,9 @@ pub(in crate::commands) fn advice(step: NextStep, messages: &str, service: &str)
             format!("It waits for the rate limit until {}.", time(turn)),
             format!("If the limit was removed: outbox messages requeue --state waiting,retrying --consumer NAME {service} --dry-run"),
         ],
+        NextStep::WaitOrStop => vec![format!("It is running. To stop a call with `repeat`: {}", change("discard"))],
+        NextStep::Resume => vec![format!("Its consumer is paused: outbox consumers list {service}")],
+        NextStep::CheckInstances => vec![format!("Check that an instance with its consumer runs: outbox status {service}")],
         _ => Vec::new(),
     }
 }

@@ -13,7 +13,7 @@ pub(crate) struct FilterArgs {
     /// Only this cause from `outbox messages causes`
     #[arg(long, value_name = "ID", value_parser = parse_cause)]
     cause: Option<CauseId>,
-    /// Only messages whose last error contains this text; case-sensitive
+    /// Only messages whose last error contains this text, in any letter case
     #[arg(long, value_name = "TEXT")]
     error_contains: Option<String>,
     /// Only this consumer; @relay for events that could not be published

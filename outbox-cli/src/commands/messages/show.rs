@@ -100,7 +100,7 @@ impl Shown<'_> {
             .as_ref()
             .zip(message.aggregate_id.as_ref());
         let mut fields = vec![
-            ("state", message.state.as_str().to_owned()),
+            ("state", message.condition.to_string()),
             ("consumer", consumer(message.consumer.as_deref())),
             (
                 "event",
@@ -119,6 +119,7 @@ impl Shown<'_> {
             ("cause", or_dash(message.cause_id)),
             ("waiting behind it", count(message.behind)),
         ];
+        fields.extend(message.running_since.map(|at| ("running since", time(at))));
         let raised = message
             .failure_event
             .as_ref()

@@ -95,6 +95,12 @@ impl Browser {
         self.call("/url", json!({"url": url})).await;
     }
 
+    /// Loads the page again, and sends its form again.
+    #[allow(dead_code, reason = "`order-fulfilment` does not use it")]
+    pub async fn reload(&self) {
+        self.call("/refresh", json!({})).await;
+    }
+
     /// Evaluates an expression. The result is null while the page is replaced.
     pub async fn eval(&self, expression: &str) -> Value {
         let body = json!({"script": format!("return {expression}"), "args": []});

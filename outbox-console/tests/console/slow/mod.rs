@@ -163,3 +163,66 @@ async fn chromium_shows_the_history_of_an_aggregate_on_a_phone() {
         }
     }
 }
+
+/// Follows the link or presses the button whose text begins with `label`.
+async fn click(browser: &Browser, label: &str) {
+    browser.wait_for(label).await;
+    let found = format!(
+        "[...document.querySelectorAll('main a, main button')].find(it => it.innerText.startsWith('{label}'))"
+    );
+    browser.eval(&format!("{found}.click()")).await;
+}
+
+async fn confirm(browser: &Browser) {
+    browser.wait_for("Reason.").await;
+    browser.tab_to("reason").await;
+    browser.press(&format!("ticket 17{ENTER}")).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs Chromium"]
+async fn chromium_discards_only_waiting_jobs_and_stops_a_running_one_where_it_is_shown() {
+    let fixture = outbox_tests::sqlite().await;
+    let (_app, site, _) = crate::stops::start_films(&fixture).await;
+    let browser = Browser::start().await;
+    browser
+        .open(&site.url("operator", "messages?state=waiting"))
+        .await;
+    browser.screenshot("running-and-waiting").await;
+    click(&browser, "Discard all that match").await;
+    confirm(&browser).await;
+    browser.wait_for("3 message(s) discarded").await;
+    assert_eq!(fixture.number(crate::stops::PARKED).await, 2);
+
+    browser
+        .open(&site.url("operator", "process?id=film-1&refresh=off"))
+        .await;
+    browser.screenshot("stop").await;
+    click(&browser, "Stop").await;
+    confirm(&browser).await;
+    browser.wait_for("1 message(s) discarded").await;
+    browser
+        .open(&site.url("operator", "process?id=film-1&refresh=off"))
+        .await;
+    browser.wait_for("discard by ada").await;
+    assert_eq!(fixture.number(crate::stops::PARKED).await, 1);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs Chromium"]
+async fn chromium_raises_one_tick_after_a_double_click_and_a_reload() {
+    let scene = Scene::start(outbox_tests::sqlite().await, "trip.tickets").await;
+    scene.schedule().await;
+    let browser = Browser::start().await;
+    browser.open(&scene.site.url("operator", "schedules")).await;
+    click(&browser, "Raise now").await;
+    browser.wait_for("Reason.").await;
+    let twice = "(form => { form.reason.value = 'ticket 17'; form.requestSubmit(); setTimeout(() => form.requestSubmit()) })\
+                 (document.querySelector('.confirm'))";
+    browser.eval(twice).await;
+    browser.wait_for("Result").await;
+    browser.reload().await;
+    browser.wait_for("Result").await;
+    assert_eq!(scene.fixture.events().await, 1);
+    assert_eq!(scene.notes().await, 1);
+}

@@ -135,6 +135,8 @@ impl PendingCall<'_> {
             message_id: self.taken.message.metadata.message_id,
             on_time_for: match self.taken.attempts {
                 0 => self.call.timeout,
+                // A long job is not late because of one failure. One that keeps failing is.
+                1 | 2 if self.call.timeout > crate::handler::USUAL_DURATION => self.call.timeout,
                 _ => Duration::ZERO,
             },
             occurred_at: None,

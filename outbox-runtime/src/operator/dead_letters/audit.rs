@@ -32,10 +32,23 @@ pub struct AuditEntry {
     pub consumers: BTreeSet<String>,
     /// The event types of the counted messages.
     pub event_types: BTreeSet<String>,
+    /// The aggregates of the first 5 messages. Version 0.1.28 has not stored them.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub aggregates: BTreeSet<AuditedAggregate>,
     /// The id of the saga.
     pub saga_id: Option<String>,
     /// The external calls that it has settled, until retention removes them.
     pub calls: Vec<SettledCall>,
+}
+
+/// An aggregate in an [`AuditEntry`].
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[non_exhaustive]
+pub struct AuditedAggregate {
+    /// Its type.
+    pub aggregate_type: String,
+    /// Its id.
+    pub aggregate_id: String,
 }
 
 /// An external call in an [`AuditEntry`].
@@ -69,8 +82,9 @@ impl Service {
                 .audit_subjects(&mut *connection, run, MAX_COUNT)
                 .await
                 .map_err(Error::database(READING))?;
-            let (mut messages, mut consumers, mut event_types) =
-                (0, BTreeSet::new(), BTreeSet::new());
+            let mut messages = 0;
+            let mut consumers = BTreeSet::new();
+            let mut event_types = BTreeSet::new();
             for (consumer, event_type, notes) in subjects {
                 if !consumer.is_empty() {
                     consumers.insert(consumer);
@@ -90,7 +104,14 @@ impl Service {
                     idempotency_key,
                 }));
             }
+            let aggregates = store.audit_aggregates(&mut *connection, run).await;
+            let aggregates = aggregates.map_err(Error::database(READING))?.into_iter();
+            let aggregates = aggregates.map(|(aggregate_type, aggregate_id)| AuditedAggregate {
+                aggregate_type,
+                aggregate_id,
+            });
             entries.push(AuditEntry {
+                aggregates: aggregates.collect(),
                 run,
                 at,
                 action,

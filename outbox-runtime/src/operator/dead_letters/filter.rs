@@ -11,7 +11,7 @@ const MAX_AGE: Duration = Duration::from_hours(1_000 * 366 * 24);
 
 /// Selects parked messages. Default: all dead ones.
 ///
-/// A message must match all conditions. Text is compared exactly: `%` and `_` are not wildcards.
+/// A message must match all conditions. Names and ids are compared exactly, and `%` and `_` are not wildcards.
 ///
 /// ```
 /// use std::time::Duration;
@@ -126,7 +126,7 @@ impl ParkedFilter {
         self
     }
 
-    /// Messages whose last error contains this text. Case-sensitive.
+    /// Messages whose last error contains this text, in any letter case. SQLite ignores only the case of ASCII letters.
     pub fn cause(mut self, text: impl Into<String>) -> Self {
         self.criteria.cause = Some(text.into());
         self

@@ -235,6 +235,12 @@ impl Service {
         })
     }
 
+    /// The oldest messages that are not discarded, without their tenants.
+    pub(crate) async fn oldest_parked(&self, limit: u32) -> Result<Vec<ParkedMessage>, Error> {
+        let search = Search::of(self, ParkedFilter::new().parked().criteria, i64::MIN);
+        search.bounded(true).list(limit).await
+    }
+
     async fn read_message(
         &self,
         connection: &mut dyn Session,

@@ -52,7 +52,7 @@ pub use crate::store::{
     CauseId, FailedAttempt, OperatorAction, OperatorNote, ParkReason, ParkedContent, ParkedDetails,
     ParkedId, ParkedMessage, ParkedState,
 };
-pub use audit::{AuditEntry, SettledCall};
+pub use audit::{AuditEntry, AuditedAggregate, SettledCall};
 pub use causes::{Cause, Causes};
 pub use distinct_errors::ErrorCount;
 pub use error::DeadLetterError;

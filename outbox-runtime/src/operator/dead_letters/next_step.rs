@@ -1,6 +1,6 @@
 use time::OffsetDateTime;
 
-use crate::store::{FailureCode, OpenCall, ParkedId, ParkedMessage, ParkedState};
+use crate::store::{FailureCode, JobCondition, OpenCall, ParkedId, ParkedMessage};
 
 /// What an operator should do about a parked message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -24,7 +24,7 @@ pub enum NextStep {
     DeployHandler,
     /// It has failed, and is retried without an operator.
     Retrying,
-    /// It is discarded, or is tried next.
+    /// It is finished, or is in progress.
     Nothing,
     /// Its failure event was raised. Discard it when the service has reacted. A requeue would run it in spite of that.
     DiscardAfterFailureEvent,
@@ -32,6 +32,12 @@ pub enum NextStep {
     WaitsForRate(OffsetDateTime),
     /// Another event has its idempotency key. Requeue it if it needs an effect of its own, or else discard it.
     DecideKeyConflict,
+    /// It is running. A discard by its id stops a call with `on_unknown = repeat`.
+    WaitOrStop,
+    /// Resume its consumer.
+    Resume,
+    /// Check that an instance with its consumer runs and is healthy.
+    CheckInstances,
 }
 
 impl NextStep {
@@ -57,18 +63,19 @@ impl NextStep {
 impl ParkedMessage {
     /// What an operator should do about it.
     pub fn next_step(&self) -> NextStep {
-        if let Some(turn) = self.next_attempt_at.filter(|_| self.waits_for_rate) {
-            return NextStep::WaitsForRate(turn);
-        }
-        match (self.state, self.waits_behind) {
-            (ParkedState::Discarded, _) => NextStep::Nothing,
-            (_, Some(first)) => NextStep::WaitsBehind(first),
+        use JobCondition::*;
+        let turn = self.next_attempt_at.filter(|_| self.waits_for_rate);
+        match (self.condition, self.waits_behind, turn) {
+            (Cancelled, ..) => NextStep::Nothing,
+            (_, Some(first), _) => NextStep::WaitsBehind(first),
+            (.., Some(turn)) => NextStep::WaitsForRate(turn),
             _ if self.waits_for_program => NextStep::DeployHandler,
-            (ParkedState::Dead, _) => {
-                NextStep::of_dead(self.code, self.call, self.failure_event.is_some())
-            }
-            (ParkedState::Retrying, _) => NextStep::Retrying,
-            (ParkedState::Waiting, _) => NextStep::Nothing,
+            (Dead, ..) => NextStep::of_dead(self.code, self.call, self.failure_event.is_some()),
+            (Retrying, ..) => NextStep::Retrying,
+            (Running, ..) => NextStep::WaitOrStop,
+            (Paused, ..) => NextStep::Resume,
+            (NoWorker | Postponed | Unconfirmed | Interrupted, ..) => NextStep::CheckInstances,
+            _ => NextStep::Nothing,
         }
     }
 }

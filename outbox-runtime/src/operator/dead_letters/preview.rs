@@ -86,7 +86,9 @@ impl Service {
         let mut errors = distinct_errors(messages.iter().filter_map(|(_, error)| error.as_deref()));
         let ids = Vec::from_iter(messages.iter().map(|(id, _)| *id));
         let failures = store_read!(self, READING, failures(&ids))?;
-        let mut warnings = self.call_warnings(action, &ids, &failures).await?;
+        let mut warnings = self
+            .call_warnings(action, &ids, &failures, selection.ids.is_some())
+            .await?;
         if action == OperatorAction::Requeue {
             warnings.extend(failure_warnings(&failures));
         }
@@ -137,6 +139,7 @@ impl Service {
         action: OperatorAction,
         ids: &[i64],
         failures: &BTreeMap<i64, FailureRow>,
+        by_id: bool,
     ) -> Result<Vec<String>, Error> {
         let mut connection = self.connection().await?;
         let calls = self.store.calls_of_parked(&mut *connection, ids).await;
@@ -158,6 +161,9 @@ impl Service {
             (u64, _, _),
         )| {
             let effect = match (has_happened, action) {
+                (_, OperatorAction::Discard) if may_repeat && !by_id => {
+                    "A discard ends it, unless it is running: a filter leaves running jobs alone"
+                }
                 (_, OperatorAction::Discard) if may_repeat => {
                     "A discard ends it, and stops it if it is running"
                 }

@@ -5,7 +5,8 @@ use serde::Serialize;
 
 use super::next_step::NextStep;
 use crate::domain::MessageId;
-use crate::store::{OperatorAction, ParkedId, ParkedMessage, ParkedState};
+use crate::jobs::JobState;
+use crate::store::{JobCondition, OperatorAction, ParkedId, ParkedMessage, ParkedState};
 
 /// The report of one chunk, which is one transaction.
 ///
@@ -60,6 +61,9 @@ pub struct Target {
     pub consumer: Option<String>,
     /// The state.
     pub state: ParkedState,
+    /// What its job does. `None` if it only waits, because the run itself can change the reason.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub condition: Option<JobCondition>,
     /// If it is dead or retrying, how many messages wait behind it. At most 10,000 are counted.
     pub behind: u64,
     /// The first 20 of these messages.
@@ -70,6 +74,12 @@ pub struct Target {
 }
 
 impl Target {
+    /// The condition or else the state, for people.
+    pub fn shown_state(&self) -> String {
+        self.condition
+            .map_or(self.state.as_str().to_owned(), |it| it.to_string())
+    }
+
     pub(super) fn new(message: ParkedMessage, first_behind: Vec<ParkedId>) -> Self {
         // A waiting message may have become the first of its lane by an earlier chunk of this run, but not in a
         // dry run, and both have to report the same.
@@ -86,6 +96,8 @@ impl Target {
             sequence: message.sequence,
             consumer: message.consumer,
             state: message.state,
+            condition: Some(message.condition)
+                .filter(|it| it.state() != JobState::Waiting || *it == JobCondition::Interrupted),
             behind: if is_blocking { message.behind } else { 0 },
             first_behind,
         }
@@ -131,6 +143,11 @@ pub enum Refusal {
     /// has not seen, such as a conflict of keys.
     #[error("it has failed after the dry run or during this run; read its error, and try again")]
     FailedSince,
+    /// It is running, and a filter has selected it.
+    #[error(
+        "it is running, and a filter leaves running jobs alone; to stop it, discard it by its id"
+    )]
+    Running,
 }
 
 /// The totals of a run. `Display` prints, for example, "3 done, 1 refused: 1 because it was discarded before".

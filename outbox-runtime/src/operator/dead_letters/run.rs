@@ -8,6 +8,7 @@ use super::error::{DeadLetterError, READING, check_range};
 use super::filter::ParkedFilter;
 use super::report::{ChunkReport, Outcome, Refusal, Target, Totals, find_refusal};
 use super::search::{Search, use_stored_name};
+use crate::jobs::JobState;
 use crate::operator::mode::Mode;
 use crate::service::{Service, WriteTransaction, store_read};
 use crate::store::{
@@ -69,7 +70,7 @@ impl FromIterator<ParkedId> for Selection {
     }
 }
 
-/// Leaves discarded messages out.
+/// Leaves discarded messages out. Running jobs are [refused](Refusal::Running).
 impl From<ParkedFilter> for Selection {
     fn from(mut filter: ParkedFilter) -> Self {
         let states = &mut filter.criteria.states;
@@ -278,7 +279,7 @@ impl RunState {
         transaction.commit().await?;
         tracing::info!(
             target: "outbox_runtime::dead_letters::run",
-            run = %self.id,
+            run = %note.run,
             operator = note.operator,
             action = self.action.as_str(),
             messages = done.len(),
@@ -343,7 +344,13 @@ impl RunState {
             match messages.remove(&number) {
                 Some(message) => {
                     let is_unseen = failed_since.contains(&number);
-                    let refusal = find_refusal(self.action, &message, locked.contains(&number))
+                    let is_spared = !by_id && message.condition.state() == JobState::Running;
+                    let refusal = (is_spared.then_some(Refusal::Running))
+                        .or(find_refusal(
+                            self.action,
+                            &message,
+                            locked.contains(&number),
+                        ))
                         .or(is_unseen.then_some(Refusal::FailedSince));
                     let behind = behind.remove(&number).unwrap_or_default();
                     Some(Outcome {

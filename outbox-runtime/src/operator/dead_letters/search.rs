@@ -59,14 +59,21 @@ impl<'a> Search<'a> {
             tenant = Some((wanted, tenants.ok_or(DeadLetterError::NoTenants)?));
         }
         Ok(Self {
-            service,
-            criteria: filter.criteria.clone(),
             tenant,
+            ..Self::of(service, filter.criteria.clone(), after)
+        })
+    }
+
+    pub(super) const fn of(service: &'a Service, criteria: Criteria, after: i64) -> Self {
+        Self {
+            service,
+            criteria,
+            tenant: None,
             after: Some(after),
             step: MAX_STEP,
             steps_left: None,
             scan_end: None,
-        })
+        }
     }
 
     pub(super) fn bounded(mut self, is_bounded: bool) -> Self {

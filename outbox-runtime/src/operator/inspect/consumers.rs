@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use super::delays::Absence;
 use super::{ConsumerBacklog, JobQueue, Pause};
-use crate::store::{ConsumerList, ParkedSummary, RateRow, RegisteredHandler};
+use crate::store::{ConsumerList, JobCondition, ParkedSummary, RateRow, RegisteredHandler};
 
 /// At this number of messages a second, due messages are a backlog that shows as the delay. They don't lack an instance.
 const WORKING_RATE: f64 = 1.0;
@@ -47,6 +47,9 @@ pub struct ConsumerStatus {
     pub(super) absence: Option<Absence>,
     /// Its parked messages.
     pub parked: ParkedCounts,
+    /// The conditions of its parked jobs, among the oldest [`Status::MAX_COUNTED`](super::Status::MAX_COUNTED) of the service.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub conditions: BTreeMap<JobCondition, u64>,
     /// Its handlers in all programs and releases.
     pub handlers: Vec<HandlerStatus>,
 }
@@ -155,6 +158,7 @@ pub(super) fn consumers(
             delay_at_broker: Duration::ZERO,
             absence: None,
             parked,
+            conditions: BTreeMap::new(),
             handlers: own.map(|handler| describe(handler, list)).collect(),
         }
     };

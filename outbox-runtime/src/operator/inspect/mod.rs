@@ -38,11 +38,10 @@ pub use jobs::RateQueue;
 pub use known_names::{KnownNames, NameKind};
 pub use pause::Pause;
 pub use readers::ReaderStatus;
-pub(super) use services::Jobs;
 pub use services::{
-    AggregateHistory, ConsumerTotals, DeliveryProgress, DeliveryState, EventDelivery, EventTotals,
-    FoundBy, MissingEvent, ProblemKind, PublishState, Reconciliation, Repair, ServiceError,
-    Services, Trace, TraceProblem, TraceStep, TracedCall, TracedSaga, UnreachableService,
+    AggregateHistory, ConsumerTotals, DeliveryState, EventDelivery, EventTotals, FoundBy,
+    MissingEvent, ProblemKind, PublishState, Reconciliation, Repair, ServiceError, Services, Trace,
+    TraceProblem, TraceStep, TracedCall, TracedSaga, UnreachableService,
 };
 #[cfg(feature = "contracts")]
 pub use services::{ContractCheck, ContractCheckError, PayloadCounts};

@@ -2,7 +2,7 @@
 //!
 //! `delivery.rs` decides what became of an event at each consumer. `tracer.rs` uses that for one business process, and
 //! `reconcile.rs` for a time range. `locate.rs` finds the process of an id, `branch.rs` the part of one aggregate,
-//! `progress.rs` what only takes long, and `problems.rs` where it is stuck. `other_processes.rs` adds the rest of an
+//! and `problems.rs` where it is stuck. `other_processes.rs` adds the rest of an
 //! aggregate. `contracts.rs` checks a release against the databases.
 
 mod branch;
@@ -13,7 +13,6 @@ mod delivery;
 mod locate;
 mod other_processes;
 mod problems;
-mod progress;
 mod reconcile;
 mod repairs;
 mod trace;
@@ -32,8 +31,6 @@ pub use self::delivery::{DeliveryState, EventDelivery, PublishState, TracedCall}
 pub use self::locate::FoundBy;
 pub use self::other_processes::AggregateHistory;
 pub use self::problems::{ProblemKind, TraceProblem};
-pub use self::progress::DeliveryProgress;
-pub(crate) use self::progress::Jobs;
 pub use self::reconcile::{ConsumerTotals, EventTotals, MissingEvent, Reconciliation};
 pub use self::repairs::Repair;
 pub use self::trace::{Trace, TraceStep, TracedSaga};

@@ -178,12 +178,21 @@ impl<DB: Backend> Outbox<DB> {
 impl Service {
     pub(crate) async fn status(&self) -> Result<Status, Error> {
         let mut status = self.short_status().await?;
+        if status.consumers.iter().any(|one| one.parked.total > 0) {
+            for job in self.oldest_parked(Status::MAX_COUNTED as u32).await? {
+                let mut consumers = status.consumers.iter_mut();
+                if let Some(own) = consumers.find(|one| job.consumer.as_ref() == Some(&one.name)) {
+                    *own.conditions.entry(job.condition).or_default() += 1;
+                }
+            }
+        }
         let mut connection = self.connection().await?;
         let jobs = status.read_jobs(&*self.store, &mut *connection).await;
         jobs.map(|()| status).map_err(Error::database(READING))
     }
 
-    /// Leaves out the queues and the final failures of jobs. No metric needs them, and each instance samples the status.
+    /// Leaves out the conditions, the queues and the final failures of jobs. No metric needs them, and each
+    /// instance samples the status.
     pub(crate) async fn short_status(&self) -> Result<Status, Error> {
         let mut connection = self.connection().await?;
         let status = self.read_status(&mut *connection).await;

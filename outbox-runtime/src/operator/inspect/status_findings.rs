@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use super::text::{self, command, duration, option};
 use super::{ConsumerStatus, Finding, HandlerState, ParkedCounts, ReaderStatus, Status};
+use crate::operator::pause::waiting;
 use crate::store::Role;
 
 /// Maximum number of stopped schedules that get their own finding.
@@ -261,7 +262,7 @@ impl Status {
     fn pause_finding(&self, consumer: &ConsumerStatus) -> Option<Finding> {
         let (name, pause) = (&consumer.name, consumer.paused.as_ref()?);
         let (operator, reason) = (&pause.operator, &pause.reason);
-        let waiting = count(consumer.parked.total);
+        let waiting = count(waiting(consumer.parked.total, consumer.parked.dead));
         let mut parts = vec![format!(
             "{name} is paused by {operator} ({reason}), and {waiting} message(s) wait"
         )];

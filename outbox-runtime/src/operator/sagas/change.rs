@@ -73,7 +73,7 @@ impl<DB: Backend> Sagas<DB> {
             .await
             .map_err(Error::database(CHANGING))?;
         let row = row.ok_or_else(|| not_found(saga, id))?;
-        let run = self.outbox.inner.clock.new_id();
+        let run = note.row(self.outbox.inner.clock.new_id()).run;
         store
             .note_saga(connection, &row, action.name(), note.row(run))
             .await

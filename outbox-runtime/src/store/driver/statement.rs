@@ -51,7 +51,7 @@ statements! {
     #[cfg(feature = "sequences")] sequence_wake
     // inspect/sql/
     activity_handled activity_journal activity_probes check_objects check_server check_standbys event_content
-    event_ids event_index event_rows flow_branch flow_calls flow_correlated flow_events flow_lanes flow_parked flow_range
+    event_ids event_index event_rows flow_branch flow_calls flow_correlated flow_events flow_notes flow_parked flow_range
     flow_receipts flow_subscriptions other_outboxes parked_cause_ids parked_headers payload_page recurring_headers recurring_payloads
     recurring_samples republish_copy republish_find republish_range server_info service_name status_instances
     status_rates status_shards tenancy_read tenancy_store tenant_has_keys tenant_plain_keys tenant_recent tenant_rows tenant_schedules
@@ -64,7 +64,7 @@ statements! {
     subscription_join subscription_joined subscription_list subscription_lock subscription_lowest
     subscription_positions subscription_rewind subscription_start subscription_state subscription_unread subscription_used
     // parking/sql/
-    audit_calls audit_runs audit_subjects count_rows note_add now park_events parked_attempts parked_candidates
+    audit_aggregates audit_calls audit_runs audit_subjects count_rows note_add now park_events parked_attempts parked_candidates
     parked_cause_times parked_content parked_errors parked_gone_lanes parked_lanes parked_list parked_next_cause
     parked_notes parked_published parked_remove_lanes parked_summary parked_wait recent_names
     failure_add failure_final failure_read failure_recent failure_remove parked_finish codes_add codes_missing
@@ -92,7 +92,7 @@ statements! {
     saga_try_lock saga_undos saga_unpublished saga_wake scheduled_exists scheduled_next
     recurring_declared recurring_mark recurring_remove_omitted
     rate_lock rate_update rate_wait turn_add turn_exists turn_find turn_gap turn_last turn_next turn_queues
-    turn_remove turn_waiting turn_wake
+    turn_remove turn_wake
 }
 
 #[allow(

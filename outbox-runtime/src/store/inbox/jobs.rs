@@ -7,21 +7,31 @@ use uuid::Uuid;
 
 use crate::domain::Content;
 use crate::store::driver::millis::from_millis;
-use crate::store::driver::row::{FromRow, RowReader};
-use crate::store::{AwaitedMessage, ParkReason, Session, SqlResult, Store, Value, unless_denied};
+use crate::store::{
+    AwaitedMessage, ConsumerList, JobRow, ParkedId, Session, SqlResult, Store, Value, unless_denied,
+};
 
-/// A row of `job_states.sql`.
-pub(crate) struct JobRow {
-    pub(crate) state: Option<String>,
-    pub(crate) attempts: i64,
-    pub(crate) last_error: Option<String>,
-    /// `None` unless the job was cancelled.
-    pub(crate) has_begun: Option<bool>,
-    pub(crate) is_finished: bool,
-    pub(crate) call_id: Option<i64>,
-    /// Whether the service has registered consumers, and that of the job is not among them.
-    pub(crate) is_absent: bool,
-    pub(crate) park_reason: Option<ParkReason>,
+/// The job whose facts to read.
+#[derive(Clone, Copy)]
+pub(crate) struct JobRef<'a> {
+    /// The stored name.
+    pub(crate) consumer: &'a str,
+    pub(crate) id: Uuid,
+    /// A key whose owner makes the message a duplicate.
+    pub(crate) key: Option<&'a str>,
+    /// Its parked message. Default: the newest one.
+    pub(crate) parked: Option<ParkedId>,
+}
+
+impl<'a> JobRef<'a> {
+    pub(crate) const fn new(consumer: &'a str, id: Uuid) -> Self {
+        Self {
+            consumer,
+            id,
+            key: None,
+            parked: None,
+        }
+    }
 }
 
 /// A job whose key is its message id.
@@ -43,24 +53,59 @@ pub(crate) struct HandlerRow {
 }
 
 impl Store {
+    /// The facts of each job, in the same order.
+    pub(crate) async fn job_facts(
+        &self,
+        connection: &mut dyn Session,
+        list: &ConsumerList,
+        jobs: &[JobRef<'_>],
+    ) -> SqlResult<Vec<JobRow>> {
+        if jobs.is_empty() {
+            return Ok(Vec::new());
+        }
+        let query = self.sql.job_states.query().uncached();
+        let parked = jobs
+            .iter()
+            .map(|job| job.parked.map_or(0, ParkedId::number));
+        let given = Value::Rows(vec![
+            (
+                "consumer",
+                Value::texts(jobs.iter().map(|job| job.consumer)),
+            ),
+            ("id", Value::Uuids(jobs.iter().map(|job| job.id).collect())),
+            ("key", Value::texts(jobs.iter().map(|job| job.key))),
+            ("parked", Value::integers(parked)),
+        ]);
+        let mut rows: Vec<JobRow> = query.bind(given).all(connection).await?;
+        for (row, job) in rows.iter_mut().zip(jobs) {
+            row.is_paused = list.pause_of(job.consumer).is_some();
+        }
+        Ok(rows)
+    }
+
+    /// Like [`job_facts`](Self::job_facts), for jobs that can be duplicates.
     pub(crate) async fn job_rows(
         &self,
         connection: &mut dyn Session,
+        list: &ConsumerList,
         jobs: &[(&str, &AwaitedMessage)],
     ) -> SqlResult<Vec<JobRow>> {
-        let query = self.sql.job_states.query().uncached();
         let owners = self.owners_of_jobs(connection, jobs).await?;
-        let keys = jobs.iter().map(|&(consumer, job)| {
+        let jobs = jobs.iter().map(|&(consumer, job)| {
             let stored = |key: &&str| owners.get(&(consumer, (*key).to_owned()));
             let is_duplicate = |key: &&str| {
                 stored(key)
                     .is_some_and(|one| Content::are_equal(job.content.as_ref(), one.as_ref()))
             };
-            job.key()
-                .filter(|key| job.content.is_none() || is_duplicate(key))
+            JobRef {
+                key: job
+                    .key()
+                    .filter(|key| job.content.is_none() || is_duplicate(key)),
+                ..JobRef::new(consumer, job.id)
+            }
         });
-        let jobs = AwaitedMessage::rows(jobs, keys);
-        query.bind(jobs).all(connection).await
+        let jobs = Vec::from_iter(jobs);
+        self.job_facts(connection, list, &jobs).await
     }
 
     /// The stored contents under the keys of those jobs that have a content, by consumer and key.
@@ -215,20 +260,5 @@ impl Store {
         }
         let query = self.sql.job_lock_running.bind(ids);
         unless_denied(query.all(connection).await)
-    }
-}
-
-impl FromRow for JobRow {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            state: row.read()?,
-            attempts: row.read()?,
-            last_error: row.read()?,
-            has_begun: row.read()?,
-            is_finished: row.read()?,
-            call_id: row.read()?,
-            is_absent: row.read()?,
-            park_reason: row.read_lossy()?.as_deref().and_then(ParkReason::parse),
-        })
     }
 }

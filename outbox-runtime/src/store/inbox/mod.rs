@@ -3,6 +3,7 @@
 pub(super) mod consumer_names;
 pub(super) mod consumers;
 mod delays;
+pub(super) mod job_row;
 pub(super) mod jobs;
 pub(super) mod moves;
 pub(super) mod outcomes;

@@ -27,8 +27,8 @@ pub struct RunningMessage {
     pub process: String,
     /// The time since this attempt began.
     pub running_for: Duration,
-    /// Whether it is the first attempt, and runs within the timeout of a call or one that the handler has set. It does not
-    /// count for a delay then.
+    /// Whether it runs within the timeout of a call or one that the handler has set. It does not count for a delay then.
+    /// Only a first attempt can be on time, or one of the first three of a call with a timeout above 30 seconds.
     pub is_on_time: bool,
     #[serde(skip)]
     pub(crate) instance: Uuid,
@@ -38,11 +38,15 @@ pub struct RunningMessage {
 }
 
 impl RunningMessage {
-    /// Whether it explains why a reader of the outbox has not passed an event whose age was read before.
+    /// Whether it is on time, and explains why a reader of the outbox has not passed an event whose age was read before.
     pub(crate) fn holds_back(&self, age: Duration) -> bool {
+        self.is_on_time && self.precedes(age)
+    }
+
+    /// Whether it is not parked, and its event has at least this age.
+    pub(crate) fn precedes(&self, age: Duration) -> bool {
         // The databases round the two ages differently.
-        let own = self.event_age.map(|own| own + Duration::from_millis(10));
-        self.is_on_time && own >= Some(age)
+        self.event_age.map(|own| own + Duration::from_millis(10)) >= Some(age)
     }
 }
 

@@ -8,7 +8,7 @@ use crate::domain::{MessageId, Shard, shard_of};
 use crate::store::driver::millis::{from_millis, time_of_millis};
 use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::log::stored_message::read_headers;
-use crate::store::{CallRow, Session, SqlResult, Store};
+use crate::store::{CallRow, OperatorNote, Session, SqlResult, Store};
 
 /// A row of `outbox_message` or `outbox_scheduled`, without the payload.
 #[derive(Debug, Clone)]
@@ -45,6 +45,13 @@ pub(crate) struct Receipt {
     pub(crate) at: OffsetDateTime,
     /// `None` for an inbox row.
     pub(crate) is_discarded: Option<bool>,
+}
+
+/// An operator's note with its job.
+pub(crate) struct MessageNote {
+    pub(crate) message_id: Uuid,
+    pub(crate) consumer: String,
+    pub(crate) note: OperatorNote,
 }
 
 /// An event type that a consumer handles.
@@ -137,13 +144,13 @@ impl Store {
         self.sql.flow_parked.bind(ids).all(connection).await
     }
 
-    /// Returns the lanes without a failure in which these messages are parked. `flow_lanes.sql` has the columns.
-    pub(crate) async fn waiting_lanes(
+    /// Returns the requeues and discards of these messages, the oldest first.
+    pub(crate) async fn notes_of_messages(
         &self,
         connection: &mut dyn Session,
         ids: &[Uuid],
-    ) -> SqlResult<Vec<(Uuid, String, Uuid, String)>> {
-        self.sql.flow_lanes.bind(ids).all(connection).await
+    ) -> SqlResult<Vec<MessageNote>> {
+        self.sql.flow_notes.bind(ids).all(connection).await
     }
 
     /// Returns the schema version, the headers and the payload of an event.
@@ -230,6 +237,17 @@ impl FromRow for Subscription {
             registered_at: time_of_millis(row.read()?),
             group: row.read()?,
             keys_removed_until: row.read::<Option<_>>()?.map(time_of_millis),
+        })
+    }
+}
+
+/// A row of `flow_notes.sql`.
+impl FromRow for MessageNote {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            message_id: row.read()?,
+            consumer: row.read()?,
+            note: row.read()?,
         })
     }
 }

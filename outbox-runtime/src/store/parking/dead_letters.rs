@@ -11,8 +11,8 @@ use crate::domain::MessageId;
 use crate::store::driver::query::{Query, Statement};
 use crate::store::driver::row::{Column, FromRow, Row, RowReader};
 use crate::store::{
-    CauseId, Criteria, Dialect, FailureCode, NoteRow, ParkReason, ParkedLookup, RELAY, Session,
-    SqlResult, Store, TypedStore, Value,
+    CauseId, Criteria, Dialect, FailureCode, JobCondition, JobRef, NoteRow, ParkReason,
+    ParkedLookup, RELAY, Session, SqlResult, Store, TypedStore, Value,
 };
 
 /// Selects parked messages to read.
@@ -155,6 +155,17 @@ impl Store {
         Ok(rows.into_iter().map(|it| (it.0, it.1.0, it.2)).collect())
     }
 
+    /// Returns the type and the id of the aggregates in the first notes of a run.
+    pub(crate) async fn audit_aggregates(
+        &self,
+        connection: &mut dyn Session,
+        run: Uuid,
+    ) -> SqlResult<Vec<(String, String)>> {
+        let query = self.sql.audit_aggregates.bind(run);
+        let rows: Vec<(LossyText, LossyText)> = query.all(connection).await?;
+        Ok(rows.into_iter().map(|(kind, id)| (kind.0, id.0)).collect())
+    }
+
     /// Returns id, name and idempotency key of the calls that a run has settled.
     pub(crate) async fn audit_calls(
         &self,
@@ -181,23 +192,36 @@ impl Store {
     ) -> SqlResult<Vec<ParkedMessage>> {
         let query = request.query(&self.sql.parked_list);
         let mut all: Vec<ParkedMessage> = query.all(connection).await?;
-        let ids = |is_wanted: fn(&ParkedMessage) -> bool| {
-            let wanted = all
-                .iter()
-                .filter(|one| one.consumer.is_some() && is_wanted(one));
-            Vec::from_iter(wanted.map(|one| one.id.number()))
-        };
-        let (failed, due) = (
-            ids(|one| one.last_cause.is_some()),
-            ids(|one| one.next_attempt_at.is_some()),
-        );
+        if all.is_empty() {
+            return Ok(all);
+        }
+        let failed = all
+            .iter()
+            .filter(|one| one.consumer.is_some() && one.last_cause.is_some());
+        let failed = Vec::from_iter(failed.map(|one| one.id.number()));
         let mut failures = self.failures(connection, &failed).await?;
-        let queued = self.waiting_for_rate(connection, &due).await?;
-        for message in &mut all {
+        let list = self.consumer_list(connection).await?;
+        let jobs = Vec::from_iter(all.iter().map(|one| JobRef {
+            parked: Some(one.id),
+            ..JobRef::new(
+                one.consumer.as_deref().unwrap_or(RELAY),
+                one.message_id.as_uuid(),
+            )
+        }));
+        let jobs = self.job_facts(connection, &list, &jobs).await?;
+        for (message, mut job) in all.iter_mut().zip(jobs) {
             let failure = failures.remove(&message.id.number()).unwrap_or_default();
             message.call = message.call.filter(|call| call.needs_operator(&failure));
             message.failure_event = failure.event_type;
-            message.waits_for_rate = queued.contains(&message.id.number());
+            message.waits_for_rate = job.lane.waits_for_rate && !job.is_behind;
+            // A list describes this row, even if another copy was handled or the consumer has ended.
+            job.has_key = false;
+            job.is_absent = false;
+            message.condition = JobCondition::of(&job);
+            message.running_since = job
+                .run
+                .since
+                .filter(|_| message.condition == JobCondition::Running);
         }
         Ok(all)
     }
@@ -290,6 +314,8 @@ impl FromRow for ParkedMessage {
             id: ParkedId::new(row.read()?),
             consumer: row.read()?,
             state: read_name(row)?,
+            condition: JobCondition::Unknown,
+            running_since: None,
             attempts: u32::try_from(row.read::<i64>()?).unwrap_or_default(),
             parked_at: row.read()?,
             failing_since: row.read()?,

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use crate::domain::MessageId;
-use crate::store::{CauseId, FailureCode, FailureRow, ParkReason};
+use crate::store::{CauseId, FailureCode, FailureRow, JobCondition, ParkReason};
 
 /// The id of a parked message.
 ///
@@ -102,8 +102,16 @@ pub struct ParkedMessage {
     /// The consumer that could not handle it. Empty for an event without a handler. `None` if the relay could not
     /// publish it.
     pub consumer: Option<String>,
-    /// The state.
+    /// The state in the view `outbox_parked`, by which filters select. A running job is waiting or retrying there.
     pub state: ParkedState,
+    /// What its job does, and why.
+    pub condition: JobCondition,
+    /// When its running call or handler began. `None` in the first seconds.
+    #[serde(
+        with = "time::serde::rfc3339::option",
+        skip_serializing_if = "Option::is_none"
+    )]
+    pub running_since: Option<OffsetDateTime>,
     /// Why it was parked. `None` if version 0.1.28 or an earlier one has parked it.
     pub reason: Option<ParkReason>,
     /// The number of failed attempts since it was parked or last requeued.

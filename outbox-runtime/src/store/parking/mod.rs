@@ -8,6 +8,7 @@
 
 pub(super) mod cause_id;
 pub(super) mod columns;
+pub(super) mod condition;
 pub(super) mod dead_letters;
 pub(super) mod failures;
 pub(super) mod lookup;

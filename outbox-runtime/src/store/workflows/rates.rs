@@ -1,4 +1,3 @@
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use crate::store::{CallRow, DueLane, Session, SqlResult, Store};
@@ -47,19 +46,6 @@ impl Store {
     ) -> SqlResult<Option<(i64, i64)>> {
         let query = self.sql.turn_find.bind(call.id).bind(call.attempts);
         query.optional(connection).await
-    }
-
-    /// Those of the parked messages that wait for a turn.
-    pub(in crate::store) async fn waiting_for_rate(
-        &self,
-        connection: &mut dyn Session,
-        ids: &[i64],
-    ) -> SqlResult<BTreeSet<i64>> {
-        if ids.is_empty() {
-            return Ok(BTreeSet::new());
-        }
-        let waiting = self.sql.turn_waiting.bind(ids).all(connection);
-        Ok(BTreeSet::from_iter(waiting.await?))
     }
 
     /// The rows of `turn_queues.sql`.

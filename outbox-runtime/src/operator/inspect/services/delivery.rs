@@ -7,10 +7,11 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::database::{Database, ServiceError};
-use super::progress::DeliveryProgress;
 use crate::domain::{Content, MessageId, Shard};
 use crate::handler::HandlerRegistration;
-use crate::store::{CallState, FlowEvent, ParkedMessage, Receipt, Subscription};
+use crate::store::{
+    CallState, FlowEvent, JobCondition, OperatorNote, ParkedMessage, Receipt, Subscription,
+};
 
 /// Whether an event has left the outbox.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -69,9 +70,11 @@ pub struct EventDelivery {
     pub consumer: String,
     /// What became of the event.
     pub state: DeliveryState,
-    /// Why it is not finished, although it is not stuck.
+    /// What its job does, and why.
+    pub condition: JobCondition,
+    /// The condition, if it [is in progress](JobCondition::is_in_progress).
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub progress: Option<DeliveryProgress>,
+    pub progress: Option<JobCondition>,
     /// When it was handled, parked or discarded.
     #[serde(with = "time::serde::rfc3339::option")]
     pub at: Option<OffsetDateTime>,
@@ -84,6 +87,9 @@ pub struct EventDelivery {
     pub parked: Option<ParkedMessage>,
     /// The external calls for the event.
     pub calls: Vec<TracedCall>,
+    /// The requeues and discards of operators, the oldest first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub notes: Vec<OperatorNote>,
 }
 
 /// An external call, without its answer.
@@ -263,7 +269,16 @@ impl<'a> Inbox<'a> {
             group: self.group().to_owned(),
             consumer: consumer.to_owned(),
             state,
+            // The tracer reads the facts of the others.
+            condition: match state {
+                DeliveryState::Handled => JobCondition::Handled,
+                DeliveryState::Duplicate => JobCondition::Duplicate,
+                DeliveryState::Cancelled => JobCondition::Cancelled,
+                DeliveryState::InFlight | DeliveryState::Missing => JobCondition::Sent,
+                _ => JobCondition::Unknown,
+            },
             progress: None,
+            notes: Vec::new(),
             at: None,
             may_be_duplicate: false,
             is_paused: false,

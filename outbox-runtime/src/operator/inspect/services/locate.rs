@@ -157,7 +157,8 @@ impl Locator<'_> {
     }
 
     async fn find_correlation_id(&self, id: &str) -> Result<Option<Process>, ServiceError> {
-        let (mut is_found, mut is_aggregate) = (false, false);
+        let mut is_found = false;
+        let mut is_aggregate = false;
         for database in self.databases {
             let events = database.read(|reader| reader.correlated_events(id)).await?;
             let is_own = |one: &FlowEvent| one.aggregate_id.as_deref() == Some(id);
@@ -167,9 +168,13 @@ impl Locator<'_> {
             is_found = is_found || !events.is_empty() || !parked.await?.messages.is_empty();
         }
         let mut process = Process::new(id, Some(FoundBy::CorrelationId));
-        // Later requests to an order can have other correlation ids than its own id.
-        if is_aggregate {
+        // Later requests to an order can have other correlation ids than its own id. And an id such as 17 can also be that
+        // of an unrelated aggregate.
+        if is_aggregate || is_found && id.parse::<Uuid>().is_err() {
             let matches = self.of_aggregate(id, self.owners(id).await?).await?;
+            if !is_aggregate && matches.messages().is_empty() {
+                return Ok(Some(process));
+            }
             process.history = matches.messages();
             (process.others, process.limits) = (processes(matches.rows, id), matches.limits);
             process.others.retain(|other| other.correlation_id != id);

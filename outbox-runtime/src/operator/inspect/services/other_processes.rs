@@ -141,6 +141,16 @@ impl Trace {
         (self.other_processes.iter()).filter(move |id| !known.contains(id))
     }
 
+    /// The aggregates that have the requested correlation id as their own id, but no event in that process.
+    pub fn namesakes(&self) -> impl Iterator<Item = &AggregateHistory> {
+        let is_traced = |event: &TraceStep| self.steps.iter().any(|step| step.id == event.id);
+        let all = self
+            .histories
+            .iter()
+            .filter(|_| self.found_by == Some(FoundBy::CorrelationId));
+        all.filter(move |history| !history.events.iter().any(is_traced))
+    }
+
     fn add_others(&mut self, others: &[Self]) {
         let mut known = self.problems();
         for other in others {

@@ -5,11 +5,10 @@ use std::collections::BTreeSet;
 use serde::Serialize;
 
 use super::delivery::{DeliveryState, EventDelivery, PublishState};
-use super::progress::DeliveryProgress;
 use super::repairs::Repair;
 use super::trace::{Trace, TraceStep, TracedSaga};
 use crate::operator::inspect::text::duration;
-use crate::store::{CallState, ParkedMessage, ParkedState, SagaStatus};
+use crate::store::{CallState, JobCondition, ParkedMessage, ParkedState, SagaStatus};
 
 /// A place where a business process is stuck, from [`Trace::problems`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -54,6 +53,8 @@ pub enum ProblemKind {
     },
     /// The event was published, but a consumer lacks it. [`Trace::repair`] has the events to republish.
     NotReceived,
+    /// An instance has ended during an external call whose message is not parked. Another instance gets it again.
+    Interrupted,
     /// A saga runs longer than its `overdue_after`.
     OverdueSaga {
         /// The saga's name.
@@ -140,7 +141,10 @@ impl Trace {
     pub fn all_clear(&self) -> Option<&'static str> {
         let is_complete =
             !self.steps.is_empty() && !self.is_truncated && self.unreachable.is_empty();
+        let mut deliveries = self.steps.iter().flat_map(|step| &step.deliveries);
+        let has_failed = deliveries.any(|one| one.condition == JobCondition::FailedForGood);
         let text = match (&self.branch_of, self.search_limits.is_empty()) {
+            _ if has_failed => "A job has failed for good. It needs no operator.",
             (_, false) => "No problem was found, but not all events were checked.",
             (Some(_), _) => "Nothing is stuck in this branch.",
             (None, _) => "Nothing is stuck in these databases.",
@@ -155,6 +159,10 @@ impl Trace {
         self.is_other_in_progress
             || self.steps.iter().any(|step| {
                 step.state == Some(PublishState::Pending)
+                    || step
+                        .parked
+                        .as_ref()
+                        .is_some_and(|one| one.condition.is_in_progress())
                     || step.deliveries.iter().any(is_in_flight)
             })
     }
@@ -199,27 +207,33 @@ impl EventDelivery {
 
     /// What became of the event of `step`, such as "handled after 12ms" or "dead, message 4". The text can change.
     pub fn describe(&self, step: &TraceStep) -> String {
-        let progress = self.progress.map(DeliveryProgress::text);
-        let state = match (self.state, &self.parked) {
+        match (self.state, &self.parked) {
             (DeliveryState::Handled, _) => {
                 // The clocks of two databases can differ.
                 let delay = self.at.and_then(|at| (at - step.at).try_into().ok());
-                return format!("handled after {}", duration(delay.unwrap_or_default()));
+                format!("handled after {}", duration(delay.unwrap_or_default()))
             }
-            (DeliveryState::Cancelled, _) => "cancelled",
-            (_, Some(message)) => {
-                let state = progress.unwrap_or(message.state.as_str());
-                return format!("{state}, message {}", message.id);
+            (_, Some(message))
+                if self.condition == JobCondition::Running && message.attempts > 0 =>
+            {
+                format!(
+                    "running, attempt {}, message {}",
+                    message.attempts + 1,
+                    message.id
+                )
             }
-            (DeliveryState::Parked, _) => "parked",
-            (DeliveryState::Discarded, _) => "discarded",
-            (DeliveryState::Duplicate, _) => "duplicate of a handled message",
-            (DeliveryState::InFlight, _) => "not yet received",
-            (DeliveryState::RegisteredLater, _) => "not received; the consumer was added later",
-            (DeliveryState::KeyRemoved, _) => "unknown; retention has removed inbox keys",
-            (DeliveryState::Missing, _) => "missing",
-        };
-        progress.unwrap_or(state).to_owned()
+            (_, Some(message)) => format!("{}, message {}", self.condition, message.id),
+            (DeliveryState::RegisteredLater, _) => {
+                "not received; the consumer was added later".to_owned()
+            }
+            (DeliveryState::KeyRemoved, _) => {
+                "unknown; retention has removed inbox keys".to_owned()
+            }
+            (DeliveryState::Missing, _) if self.condition == JobCondition::Sent => {
+                "missing".to_owned()
+            }
+            _ => self.condition.to_string(),
+        }
     }
 }
 
@@ -233,7 +247,7 @@ fn relay_problem(step: &TraceStep, service: &str) -> Option<(String, ProblemKind
     let event = &step.input;
     let subject = format!("{event} at the relay of {service}");
     match (&step.parked, step.state) {
-        (Some(message), _) => parked_problem(&subject, message),
+        (Some(message), _) => parked_problem(&subject, message, message.condition),
         (None, Some(PublishState::Parked)) => Some(unlisted_problem(&subject)),
         _ if step.is_late && !step.unread_by.is_empty() => {
             let (groups, names) = (step.unread_by.clone(), step.unread_by.join(", "));
@@ -249,6 +263,7 @@ fn relay_problem(step: &TraceStep, service: &str) -> Option<(String, ProblemKind
 
 fn delivery_problem(step: &TraceStep, delivery: &EventDelivery) -> Option<(String, ProblemKind)> {
     let subject = format!("{} at {}", step.input, delivery.recipient());
+    let condition = delivery.condition;
     let state = delivery.parked.as_ref().map(|message| message.state);
     let is_retried = matches!(state, Some(ParkedState::Retrying | ParkedState::Waiting));
     let mut calls = delivery.calls.iter().filter(|_| !is_retried);
@@ -256,16 +271,25 @@ fn delivery_problem(step: &TraceStep, delivery: &EventDelivery) -> Option<(Strin
         let summary = format!("{subject}: the result of {} is unknown.", call.name);
         return Some((summary, ProblemKind::UnknownCall { id: call.id }));
     }
-    if delivery.is_paused && state != Some(ParkedState::Dead) {
+    if delivery.is_paused && condition.is_stuck() && condition != JobCondition::Dead {
         let summary = format!("{subject} waits, because an operator has paused the consumer.");
         let consumer = delivery.consumer.clone();
         return Some((summary, ProblemKind::Paused { consumer }));
     }
     match (&delivery.parked, delivery.state) {
-        _ if delivery.progress.is_some() => None,
-        (Some(message), _) => parked_problem(&subject, message),
-        (None, DeliveryState::Parked) => Some(unlisted_problem(&subject)),
-        (None, DeliveryState::Missing) => {
+        (Some(message), _) => parked_problem(&subject, message, condition),
+        (None, DeliveryState::Parked) if condition.is_stuck() => Some(unlisted_problem(&subject)),
+        _ if matches!(
+            condition,
+            JobCondition::Interrupted | JobCondition::Unconfirmed
+        ) =>
+        {
+            Some((
+                format!("{subject} is {condition}."),
+                ProblemKind::Interrupted,
+            ))
+        }
+        (None, DeliveryState::Missing) if condition == JobCondition::Sent => {
             let summary = format!("{subject} was published, but not received.");
             Some((summary, ProblemKind::NotReceived))
         }
@@ -277,18 +301,24 @@ fn unlisted_problem(subject: &str) -> (String, ProblemKind) {
     (format!("{subject} is parked."), ProblemKind::ParkedUnlisted)
 }
 
-fn parked_problem(subject: &str, message: &ParkedMessage) -> Option<(String, ProblemKind)> {
-    let state = match (message.state, message.waits_behind) {
-        (ParkedState::Discarded, _) => return None,
-        (ParkedState::Dead, _) => "is a dead letter".to_owned(),
+fn parked_problem(
+    subject: &str,
+    message: &ParkedMessage,
+    condition: JobCondition,
+) -> Option<(String, ProblemKind)> {
+    let state = match (condition, message.waits_behind) {
+        _ if !condition.is_stuck() => return None,
+        (JobCondition::Dead, _) => "is a dead letter".to_owned(),
         (_, Some(first)) => format!("waits behind message {first}"),
         _ if message.waits_for_program => format!(
             "waits for a program that handles {} v{}",
             message.event_type, message.schema_version
         ),
-        (ParkedState::Retrying, _) => "has failed, and is retried".to_owned(),
-        _ if message.last_cause.is_some() => "was requeued, and is tried next".to_owned(),
-        _ => "waits for its first attempt".to_owned(),
+        (JobCondition::Retrying, _) => "has failed, and is retried".to_owned(),
+        (JobCondition::Postponed | JobCondition::Unconfirmed | JobCondition::Interrupted, _) => {
+            format!("is {condition}")
+        }
+        _ => condition.to_string(),
     };
     let kind = ProblemKind::Parked(message.clone());
     Some((format!("{subject} {state}."), kind))

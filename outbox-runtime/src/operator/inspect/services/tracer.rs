@@ -9,15 +9,17 @@ use uuid::Uuid;
 use super::Services;
 use super::branch::Branch;
 use super::database::{Database, ServiceError};
-use super::delivery::{DeliveryState, Inbox, PublishState, TracedCall};
+use super::delivery::{DeliveryState, EventDelivery, Inbox, PublishState, TracedCall};
 use super::locate::Process;
-use super::progress::Jobs;
 use super::trace::{Trace, TraceStep, TracedSaga};
 use crate::domain::{MessageId, SCHEDULE_TYPE};
 use crate::operator::dead_letters::ParkedFilter;
 use crate::operator::sagas::SagaInput;
 use crate::saga::messages::TIMEOUT_EVENT;
-use crate::store::{CallRow, FlowEvent, ParkedMessage, ParkedState, SagaRow, partition_of};
+use crate::store::{
+    CallRow, ConsumerList, FlowEvent, JobCondition, JobRef, ParkedMessage, ParkedState,
+    RunningMessage, SagaRow, partition_of,
+};
 
 // The limits for each service. `flow_correlated.sql` returns one more event.
 pub(super) const MAX_EVENTS: usize = 500;
@@ -35,6 +37,8 @@ struct Tracer<'a> {
     steps: BTreeMap<MessageId, TraceStep>,
     /// The events that are published or pending.
     sent: Vec<(&'a Database, FlowEvent)>,
+    /// Each service with the groups that read its outbox directly.
+    own_readers: BTreeSet<(&'a str, String)>,
     sagas: Vec<TracedSaga>,
     is_truncated: bool,
 }
@@ -54,6 +58,7 @@ impl Services {
             grace: self.grace,
             steps: BTreeMap::new(),
             sent: Vec::new(),
+            own_readers: BTreeSet::new(),
             sagas: Vec::new(),
             is_truncated: branch.is_some_and(|branch| branch.is_truncated),
         };
@@ -73,13 +78,15 @@ impl<'a> Tracer<'a> {
         let ids = self.message_ids();
         for (database, parked) in parked {
             // In this order, a job that ends in between is running or handled, and never missing.
-            let jobs = database.read(|reader| reader.jobs(&ids)).await?;
+            let running = database.read(|reader| reader.running_messages()).await?;
             let inbox = Inbox::read(database, &ids).await?;
             if !self.process.is_history {
                 self.add_sagas(&inbox).await?;
             }
-            self.add_received(&inbox, &jobs, &ids, &parked).await?;
-            self.add_missing(&inbox, &jobs).await?;
+            let list = database.read(|reader| reader.consumer_list()).await?;
+            self.add_received(&inbox, &list, &ids, &parked).await?;
+            self.add_missing(&inbox, &running).await?;
+            self.add_conditions(database, &list).await?;
         }
         Ok(Trace {
             correlation_id: self.correlation_id.to_owned(),
@@ -97,8 +104,12 @@ impl<'a> Tracer<'a> {
     async fn add_events(&mut self, database: &'a Database) -> Result<(), ServiceError> {
         let positions = database.read(|reader| reader.published_positions()).await?;
         let readers = database.read(|reader| reader.reader_positions()).await?;
-        let (id, service) = (self.correlation_id, database.name.as_str());
-        let (mut events, mut tenants) = (Vec::new(), None);
+        let id = self.correlation_id;
+        let service = database.name.as_str();
+        self.own_readers
+            .extend(readers.iter().map(|(group, ..)| (service, group.clone())));
+        let mut events = Vec::new();
+        let mut tenants = None;
         if let Some(branch) = self.branch {
             events.extend(branch.events.get(service).into_iter().flatten().cloned());
         } else if self.process.is_history {
@@ -215,7 +226,8 @@ impl<'a> Tracer<'a> {
     }
 
     async fn add_sagas(&mut self, inbox: &Inbox<'_>) -> Result<(), ServiceError> {
-        let (keys, service) = (self.saga_keys(inbox), inbox.database.name.as_str());
+        let keys = self.saga_keys(inbox);
+        let service = inbox.database.name.as_str();
         self.is_truncated |= keys.len() > MAX_SAGAS;
         for key in keys.iter().take(MAX_SAGAS) {
             let Some((saga, start)) = inbox.database.read(|reader| reader.saga(key)).await? else {
@@ -257,7 +269,7 @@ impl<'a> Tracer<'a> {
     async fn add_received(
         &mut self,
         inbox: &Inbox<'_>,
-        jobs: &Jobs,
+        list: &ConsumerList,
         ids: &[Uuid],
         parked: &[ParkedMessage],
     ) -> Result<(), ServiceError> {
@@ -271,7 +283,10 @@ impl<'a> Tracer<'a> {
                 step.service = Some(inbox.database.name.clone());
             }
         }
-        let list = inbox.database.read(|reader| reader.consumer_list()).await?;
+        let notes = inbox
+            .database
+            .read(|reader| reader.notes_of_messages(ids))
+            .await?;
         for (&id, step) in &mut self.steps {
             for mut delivery in inbox.received(id) {
                 let consumer = &delivery.consumer;
@@ -284,9 +299,10 @@ impl<'a> Tracer<'a> {
                 delivery.is_paused = delivery.state == DeliveryState::Parked
                     && list.pause_of(list.names.stored(consumer)).is_some();
                 delivery.parked = message.cloned();
-                if delivery.state == DeliveryState::Parked && !delivery.is_paused {
-                    delivery.progress = jobs.of_parked(consumer, id);
-                }
+                let own_notes = notes
+                    .iter()
+                    .filter(|one| one.message_id == id.as_uuid() && one.consumer == *consumer);
+                delivery.notes = own_notes.map(|one| one.note.clone()).collect();
                 let is_own =
                     |call: &&CallRow| call.message_id == id.as_uuid() && call.consumer == *consumer;
                 let traced = |call: &CallRow| TracedCall {
@@ -304,27 +320,95 @@ impl<'a> Tracer<'a> {
         Ok(())
     }
 
-    async fn add_missing(&mut self, inbox: &Inbox<'_>, jobs: &Jobs) -> Result<(), ServiceError> {
+    async fn add_missing(
+        &mut self,
+        inbox: &Inbox<'_>,
+        running: &[RunningMessage],
+    ) -> Result<(), ServiceError> {
         for (producer, event) in &self.sent {
             let Some(step) = self.steps.get_mut(&event.message_id) else {
                 continue;
             };
-            // A reader of the outbox can't pass the event of a running handler, so later ones stay pending too.
-            let is_held = step.unread_by.iter().any(|group| group == inbox.group())
-                && jobs.running.iter().any(|run| run.holds_back(event.age));
-            if is_held {
-                step.unread_by.retain(|group| group != inbox.group());
-                step.is_late &= !step.unread_by.is_empty();
-            } else if step.state == Some(PublishState::Pending) {
+            let is_unread = step.unread_by.iter().any(|group| group == inbox.group());
+            if step.state == Some(PublishState::Pending) && !is_unread {
                 continue;
             }
-            for mut delivery in inbox.not_received(producer, event, self.grace).await? {
-                if let DeliveryState::InFlight | DeliveryState::Missing = delivery.state
-                    && let Some(progress) = jobs.of_unparked(&delivery.consumer, event, is_held)
-                {
-                    (delivery.state, delivery.progress) = (DeliveryState::InFlight, Some(progress));
+            // A reader of the outbox can't pass the event of a running handler, so later ones stay pending too.
+            let earlier = running.iter().filter(|run| run.precedes(event.age));
+            let is_held = is_unread && earlier.clone().next().is_some();
+            let deliveries = inbox.not_received(producer, event, self.grace).await?;
+            if is_unread {
+                let is_received =
+                    deliveries.is_empty() && inbox.receipts.contains_key(&event.message_id);
+                if !is_held && !is_received {
+                    continue;
+                }
+                step.unread_by.retain(|group| group != inbox.group());
+                if step.unread_by.is_empty() {
+                    step.state = Some(PublishState::Published);
+                    step.is_late = false;
+                }
+            }
+            // No broker is between an outbox and its own reader, and one backup has the position and the inbox.
+            let is_passed = !is_unread
+                && producer.name == inbox.database.name
+                && self
+                    .own_readers
+                    .contains(&(&*producer.name, inbox.group().to_owned()));
+            for mut delivery in deliveries {
+                // The aggregates of running messages are not stored, so each older one can be the reason.
+                let is_busy = earlier.clone().any(|run| run.consumer == delivery.consumer);
+                if delivery.condition == JobCondition::Sent {
+                    delivery.set_condition(match event.aggregate_id {
+                        None if is_busy => JobCondition::WaitsForSlot,
+                        _ if is_busy || is_held => JobCondition::WaitsBehind,
+                        _ if is_passed && delivery.may_be_duplicate => JobCondition::Duplicate,
+                        _ => JobCondition::Sent,
+                    });
                 }
                 step.deliveries.push(delivery);
+            }
+        }
+        Ok(())
+    }
+
+    /// Reads the conditions of the jobs in one service that are not handled.
+    async fn add_conditions(
+        &mut self,
+        database: &Database,
+        list: &ConsumerList,
+    ) -> Result<(), ServiceError> {
+        let mut open = Vec::new();
+        for (id, step) in &mut self.steps {
+            let own = step
+                .deliveries
+                .iter_mut()
+                .filter(|one| one.service == database.name);
+            open.extend(
+                own.filter(|one| one.state != DeliveryState::Handled)
+                    .map(|one| (id, one)),
+            );
+        }
+        let jobs = Vec::from_iter(open.iter().map(|(id, delivery)| JobRef {
+            parked: delivery.parked.as_ref().map(|message| message.id),
+            ..JobRef::new(&delivery.consumer, id.as_uuid())
+        }));
+        let jobs = database
+            .read(|reader| reader.job_facts(list, &jobs))
+            .await?;
+        for ((_, delivery), mut job) in open.into_iter().zip(jobs) {
+            if job.is_absent
+                && delivery.condition == JobCondition::Duplicate
+                && delivery.may_be_duplicate
+            {
+                // The reader skips the events of a consumer that has moved.
+                delivery.state = DeliveryState::Missing;
+                delivery.condition = JobCondition::Sent;
+            }
+            job.is_absent = false;
+            match JobCondition::of(&job) {
+                JobCondition::Unknown | JobCondition::Sent => {}
+                condition => delivery.set_condition(condition),
             }
         }
         Ok(())
@@ -334,6 +418,20 @@ impl<'a> Tracer<'a> {
     fn event(&mut self, id: MessageId, event_type: &str, at: OffsetDateTime) -> &mut TraceStep {
         let new = || TraceStep::new(id, SagaInput::Event(event_type.to_owned()), at);
         self.steps.entry(id).or_insert_with(new)
+    }
+}
+
+impl EventDelivery {
+    fn set_condition(&mut self, condition: JobCondition) {
+        self.condition = condition;
+        self.progress = condition.is_in_progress().then_some(condition);
+        if let DeliveryState::InFlight | DeliveryState::Missing = self.state {
+            self.state = match condition {
+                JobCondition::Duplicate => DeliveryState::Duplicate,
+                _ if condition.is_in_progress() => DeliveryState::InFlight,
+                _ => self.state,
+            };
+        }
     }
 }
 

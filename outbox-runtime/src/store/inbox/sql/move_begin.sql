@@ -1,4 +1,4 @@
--- $1 consumer, $2 the interval at which instances record their handlers. `job_states.sql` counts the consumer as absent until
+-- $1 consumer, $2 the interval at which instances record their handlers. `job_states.sql` reports the consumer as absent until
 -- an instance records it again. The earlier `seen_at` makes the next instance do that at its start.
 
 -- on postgres, sqlite, mysql

@@ -1,5 +1,6 @@
 -- $1 the stored name of a consumer, $2 maximum of each count. Returns the name of its call with the most running requests
--- or NULL, the number of these, and the number of its parked messages in due lanes, without running ones.
+-- or NULL, the number of these, and the number of its parked messages in due lanes, without running and
+-- cancelled ones.
 
 -- on postgres, sqlite, mysql
 WITH running AS (
@@ -37,4 +38,9 @@ due AS (
 SELECT
     (SELECT name FROM busiest),
     coalesce((SELECT requests FROM busiest), 0),
-    (SELECT count(*) FROM due WHERE message_id NOT IN (SELECT message_id FROM running))
+    (
+        SELECT count(*) FROM due
+        WHERE message_id NOT IN (SELECT message_id FROM running) AND NOT EXISTS (
+            SELECT 1 FROM inbox_cancellation AS cancelled WHERE cancelled.message_id = due.message_id AND cancelled.consumer = $1
+        )
+    )

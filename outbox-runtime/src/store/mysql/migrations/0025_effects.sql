@@ -8,6 +8,7 @@
 --   inbox_consumer.moved_at          when the consumer was moved to another service. It is back if `seen_at` is later
 --   outbox_recurring.declared_with   the consumers of the app that declares the schedule, as a JSON array
 --   outbox_recurring.omitted_at      when an app with one of them has started without the schedule
+--   outbox_operator_note.aggregate_type, aggregate_id  the aggregate of a requeued or discarded message
 
 -- While a statement waits for its lock, as during a backup, all consumers wait too. `migrate` sets a shorter limit.
 SET @outbox_lock_wait = @@lock_wait_timeout, lock_wait_timeout = CAST(least(@@lock_wait_timeout, 5) AS UNSIGNED);
@@ -53,6 +54,15 @@ SET @outbox_statement = (
     SELECT coalesce((SELECT declared_with FROM (SELECT 1) AS one LEFT JOIN outbox_recurring ON false), 'DO 0')
     FROM (
         SELECT 'ALTER TABLE {outbox_recurring} ADD declared_with MEDIUMTEXT, ADD omitted_at DATETIME(6)' AS declared_with
+    ) AS missing
+);
+PREPARE add_columns FROM @outbox_statement;
+EXECUTE add_columns;
+
+SET @outbox_statement = (
+    SELECT coalesce((SELECT aggregate_type FROM (SELECT 1) AS one LEFT JOIN outbox_operator_note ON false), 'DO 0')
+    FROM (
+        SELECT 'ALTER TABLE {outbox_operator_note} ADD aggregate_type LONGTEXT, ADD aggregate_id LONGTEXT' AS aggregate_type
     ) AS missing
 );
 PREPARE add_columns FROM @outbox_statement;

@@ -1,8 +1,11 @@
 -- ?1 ids of locked messages, ?2 run, ?3 action, ?4 operator, ?5 reason. If a message is the first of its lane, the lane
 -- is due, but not before the claim of a running call has ended.
 -- @result
-INSERT INTO outbox_operator_note (run, action, parked_id, consumer, message_id, event_type, operator, reason)
-SELECT ?2, ?3, parked.id, parked.consumer, parked.message_id, parked.event_type, ?4, ?5
+INSERT INTO outbox_operator_note (
+    run, action, parked_id, consumer, message_id, event_type, operator, reason, aggregate_type, aggregate_id
+)
+SELECT ?2, ?3, parked.id, parked.consumer, parked.message_id, parked.event_type, ?4, ?5,
+    parked.aggregate_type, parked.aggregate_id
 FROM outbox_parked_message AS parked
 WHERE parked.id IN (?1) AND parked.lane IS NOT NULL
 ORDER BY parked.id;

@@ -66,7 +66,7 @@ FROM (
 UNION ALL
 SELECT parked_id, parked_id FROM (
     SELECT parked_id FROM outbox_parked_attempt
-    WHERE $1 = 'cause' AND parked_id > $2 AND parked_id <= $10::bigint AND strpos(cause, $4) > 0
+    WHERE $1 = 'cause' AND parked_id > $2 AND parked_id <= $10::bigint AND strpos(lower(cause COLLATE "default"), lower($4)) > 0
     ORDER BY parked_id LIMIT $3
 ) AS found
 UNION ALL
@@ -159,7 +159,7 @@ FROM (
 UNION ALL
 SELECT parked_id, parked_id FROM (
     SELECT parked_id FROM outbox_parked_attempt
-    WHERE ?1 = 'cause' AND parked_id > ?2 AND parked_id <= ?10 AND instr(cause, ?4) > 0
+    WHERE ?1 = 'cause' AND parked_id > ?2 AND parked_id <= ?10 AND instr(lower(cause), lower(?4)) > 0
     ORDER BY parked_id LIMIT ?3
 ) AS found
 UNION ALL

@@ -67,7 +67,7 @@ WHERE parked.id = ANY ($1::bigint[])
     AND ($11::uuid IS NULL OR parked.message_id = $11)
     AND ($12::float8 IS NULL OR parked.parked_at <= coalesce($2, statement_timestamp()) - $12 * interval '1 second')
     AND ($13::float8 IS NULL OR parked.parked_at >= statement_timestamp() - $13 * interval '1 second')
-    AND ($14::text IS NULL OR strpos(parked.last_cause, $14) > 0)
+    AND ($14::text IS NULL OR strpos(lower(parked.last_cause COLLATE "default"), lower($14)) > 0)
     AND ($2::timestamptz IS NULL OR parked.parked_at <= $2 AND (parked.state <> 'dead' OR $2 >= (
         SELECT coalesce(max(attempt.failed_at), $2)
         FROM outbox_parked_attempt AS attempt
@@ -141,7 +141,7 @@ WHERE parked.id IN (SELECT value FROM json_each(?1))
     AND (?11 IS NULL OR parked.message_id = ?11)
     AND (?12 IS NULL OR parked.parked_at <= coalesce(?2, CAST(unixepoch('subsec') * 1000 AS INTEGER)) - ?12)
     AND (?13 IS NULL OR parked.parked_at >= CAST(unixepoch('subsec') * 1000 AS INTEGER) - ?13)
-    AND (?14 IS NULL OR instr(parked.last_cause, ?14) > 0)
+    AND (?14 IS NULL OR instr(lower(parked.last_cause), lower(?14)) > 0)
     AND (?2 IS NULL OR parked.parked_at <= ?2 AND (parked.state <> 'dead' OR ?2 >= (
         SELECT coalesce(max(attempt.failed_at), ?2)
         FROM outbox_parked_attempt AS attempt
@@ -214,7 +214,7 @@ WHERE parked.id IN (?1)
     AND (?11 IS NULL OR parked.message_id = ?11)
     AND (?12 IS NULL OR parked.parked_at <= coalesce(?2, utc_timestamp(6)) - INTERVAL ?12 * 1000 MICROSECOND)
     AND (?13 IS NULL OR parked.parked_at >= utc_timestamp(6) - INTERVAL ?13 * 1000 MICROSECOND)
-    AND (?14 IS NULL OR instr(parked.last_cause, ?14) > 0)
+    AND (?14 IS NULL OR instr(lower(parked.last_cause), lower(?14)) > 0)
     AND (?2 IS NULL OR parked.parked_at <= ?2 AND (parked.state <> 'dead' OR ?2 >= (
         SELECT coalesce(max(attempt.failed_at), ?2)
         FROM outbox_parked_attempt AS attempt

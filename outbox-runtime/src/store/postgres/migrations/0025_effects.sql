@@ -8,6 +8,7 @@
 --   inbox_consumer.moved_at          when the consumer was moved to another service. It is back if `seen_at` is later
 --   outbox_recurring.declared_with   the consumers of the app that declares the schedule, as a JSON array
 --   outbox_recurring.omitted_at      when an app with one of them has started without the schedule
+--   outbox_operator_note.aggregate_type, aggregate_id  the aggregate of a requeued or discarded message
 
 -- While a statement waits for its lock, as during a backup, all consumers wait too. `migrate` sets its own limit.
 SELECT set_config('lock_timeout', '5s', true) WHERE current_setting('lock_timeout') = '0';
@@ -21,6 +22,8 @@ ALTER TABLE inbox_message ADD COLUMN IF NOT EXISTS content text;
 ALTER TABLE inbox_call ADD COLUMN IF NOT EXISTS content text;
 
 ALTER TABLE inbox_consumer ADD COLUMN IF NOT EXISTS moved_at timestamptz;
+
+ALTER TABLE outbox_operator_note ADD COLUMN IF NOT EXISTS aggregate_type text, ADD COLUMN IF NOT EXISTS aggregate_id text;
 
 -- The view gets the column `reason`.
 CREATE OR REPLACE VIEW outbox_parked AS

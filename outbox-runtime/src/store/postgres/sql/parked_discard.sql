@@ -18,7 +18,7 @@ discarded AS (
     SET lane = NULL, discarded_at = clock_timestamp()
     FROM given
     WHERE parked.id = given.id AND parked.lane IS NOT NULL
-    RETURNING parked.id, parked.consumer, parked.message_id, parked.event_type
+    RETURNING parked.id, parked.consumer, parked.message_id, parked.event_type, parked.aggregate_type, parked.aggregate_id
 ),
 next AS (
     UPDATE outbox_parked_lane AS lane
@@ -31,8 +31,11 @@ next AS (
     WHERE given.is_first AND lane.consumer = given.consumer AND lane.lane = given.lane
 ),
 noted AS (
-    INSERT INTO outbox_operator_note (run, action, parked_id, consumer, message_id, event_type, operator, reason)
-    SELECT $2, 'discard', discarded.id, discarded.consumer, discarded.message_id, discarded.event_type, $3, $4
+    INSERT INTO outbox_operator_note (
+        run, action, parked_id, consumer, message_id, event_type, operator, reason, aggregate_type, aggregate_id
+    )
+    SELECT $2, 'discard', discarded.id, discarded.consumer, discarded.message_id, discarded.event_type, $3, $4,
+        discarded.aggregate_type, discarded.aggregate_id
     FROM discarded
     ORDER BY discarded.id
 )

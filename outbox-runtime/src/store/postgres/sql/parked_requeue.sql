@@ -9,11 +9,14 @@ WITH requeued AS (
         failed_release = NULL
     FROM outbox_parked_message AS parked
     WHERE parked.id = ANY ($1::bigint[]) AND lane.consumer = parked.consumer AND lane.lane = parked.lane
-    RETURNING parked.id, parked.consumer, parked.message_id, parked.event_type
+    RETURNING parked.id, parked.consumer, parked.message_id, parked.event_type, parked.aggregate_type, parked.aggregate_id
 ),
 noted AS (
-    INSERT INTO outbox_operator_note (run, action, parked_id, consumer, message_id, event_type, operator, reason)
-    SELECT $2, 'requeue', requeued.id, requeued.consumer, requeued.message_id, requeued.event_type, $3, $4
+    INSERT INTO outbox_operator_note (
+        run, action, parked_id, consumer, message_id, event_type, operator, reason, aggregate_type, aggregate_id
+    )
+    SELECT $2, 'requeue', requeued.id, requeued.consumer, requeued.message_id, requeued.event_type, $3, $4,
+        requeued.aggregate_type, requeued.aggregate_id
     FROM requeued
     ORDER BY requeued.id
 )

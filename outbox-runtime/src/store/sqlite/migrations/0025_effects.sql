@@ -8,6 +8,7 @@
 --   inbox_consumer.moved_at          when the consumer was moved to another service. It is back if `seen_at` is later
 --   outbox_recurring.declared_with   the consumers of the app that declares the schedule, as a JSON array
 --   outbox_recurring.omitted_at      when an app with one of them has started without the schedule
+--   outbox_operator_note.aggregate_type, aggregate_id  the aggregate of a requeued or discarded message
 
 ALTER TABLE outbox_parked_message ADD COLUMN reason TEXT;
 
@@ -19,6 +20,9 @@ ALTER TABLE inbox_message ADD COLUMN content TEXT;
 ALTER TABLE inbox_call ADD COLUMN content TEXT;
 
 ALTER TABLE inbox_consumer ADD COLUMN moved_at INTEGER;
+
+ALTER TABLE outbox_operator_note ADD COLUMN aggregate_type TEXT;
+ALTER TABLE outbox_operator_note ADD COLUMN aggregate_id TEXT;
 
 -- The view gets the column `reason`.
 DROP VIEW outbox_parked;

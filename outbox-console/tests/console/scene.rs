@@ -123,6 +123,7 @@ impl<DB: TestDatabase> Scene<DB> {
             "UPDATE outbox_parked_message SET event_type = '{text}', aggregate_type = '{text}', aggregate_id = '{text}', \
              producer = '{text}' WHERE id = 1;
              UPDATE outbox_message SET event_type = '{text}', aggregate_type = '{text}', aggregate_id = '{text}' WHERE id = 1;
+             UPDATE outbox_parked_attempt SET cause = '{text}';
              UPDATE inbox_call SET name = '{text}' WHERE id = 1;
              UPDATE outbox_recurring SET name = '{text}', event_type = '{text}';
              UPDATE outbox_lease SET process = '{text}'"

@@ -24,7 +24,7 @@ use tracing::{Level, warn};
 use super::suspects::{Suspect, Suspects};
 use crate::domain::MessageId;
 use crate::error::error_text;
-use crate::health::Problems;
+use crate::health::{HealthReason, Problems};
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::limits::count_down;
@@ -76,26 +76,18 @@ pub(crate) struct RunGuard {
 }
 
 impl RunGuard {
-    fn runs(&self) -> i32 {
-        self.suspect.as_ref().map_or(0, |suspect| suspect.0.runs)
-    }
-
-    /// Whether the message must become a dead letter without an attempt.
-    pub(super) fn is_crashing(&self) -> bool {
-        self.runs() > MAX_RUNS
-    }
-}
-
-/// The failure of a message that crashes the process.
-pub(super) fn crashed(guard: Option<&RunGuard>) -> Failure {
-    Failure {
-        cause: FailureCode::Crash,
-        // Building the event can crash too, so it is tried once.
-        raises_event: guard.is_some_and(|guard| guard.runs() == MAX_RUNS + 1),
-        ..Failure::refused(format!(
-            "the process crashed again and again, the last {MAX_RUNS} times while this message was the only suspect; \
-             look for an abort, a stack overflow, a lack of memory or a kill, and then requeue or discard the message"
-        ))
+    /// The failure of a message that must become a dead letter without an attempt.
+    pub(super) fn crash(&self) -> Option<Failure> {
+        let runs = self.suspect.as_ref()?.0.runs;
+        (runs > MAX_RUNS).then(|| Failure {
+            cause: FailureCode::Crash,
+            // Building the event can crash too, so it is tried once.
+            raises_event: runs == MAX_RUNS + 1,
+            ..Failure::refused(format!(
+                "the process crashed again and again, the last {MAX_RUNS} times while this message was the only suspect; \
+                 look for an abort, a stack overflow, a lack of memory or a kill, and then requeue or discard the message"
+            ))
+        })
     }
 }
 
@@ -117,8 +109,8 @@ impl CrashWatch {
         count_down(&self.attempts);
     }
 
-    /// Whether all attempts are watched. Batches are off then.
-    pub(crate) fn is_watching(&self) -> bool {
+    /// Whether all attempts are watched.
+    fn is_watching(&self) -> bool {
         let saw_crash = &self.context.service.saw_crash;
         if saw_crash.load(Ordering::Relaxed) {
             self.attempts.store(WATCHED_ATTEMPTS, Ordering::Relaxed);
@@ -127,7 +119,7 @@ impl CrashWatch {
         self.attempts.load(Ordering::Relaxed) > 0 || self.watches_first_requests()
     }
 
-    /// Whether the attempts with a message are watched, so that it must not share a batch or a commit.
+    /// Whether the attempts with a message are watched, so that it takes no shortcut.
     pub(crate) fn watches(&self, id: MessageId) -> bool {
         self.is_watching() || self.is_deferred(id)
     }
@@ -279,7 +271,11 @@ impl CrashWatch {
         } else if let left @ 1.. = MAX_RUNS - runs + 1 {
             let reason = format!(
                 "message {message_id} of {name} was running when its process crashed or was killed, and becomes a \
-                 dead letter after {left} more; give a deployment a grace period above `shutdown_deadline`"
+                 dead letter after {left} more"
+            );
+            let reason = HealthReason::new(
+                reason,
+                "give a deployment a grace period above `shutdown_deadline`",
             );
             problems.set(&format!("suspect#{message_id} of {name}"), Some(reason));
         }

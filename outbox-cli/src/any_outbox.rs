@@ -1,14 +1,12 @@
-use std::sync::Arc;
-
 use outbox_runtime::operations::Operations;
 use outbox_runtime::{Backend, Outbox};
 
 /// An [`Outbox`] on any database, or its [`Outbox::operations`], for [`Cli::run_with`](crate::Cli::run_with).
 #[derive(Debug, Clone)]
-pub struct AnyOutbox(Arc<dyn Operations>);
+pub struct AnyOutbox(Operations);
 
 impl AnyOutbox {
-    pub(crate) fn into_operations(self) -> Arc<dyn Operations> {
+    pub(crate) fn into_operations(self) -> Operations {
         self.0
     }
 }
@@ -19,8 +17,8 @@ impl<DB: Backend> From<Outbox<DB>> for AnyOutbox {
     }
 }
 
-impl From<Arc<dyn Operations>> for AnyOutbox {
-    fn from(operations: Arc<dyn Operations>) -> Self {
+impl From<Operations> for AnyOutbox {
+    fn from(operations: Operations) -> Self {
         Self(operations)
     }
 }

@@ -5,7 +5,6 @@ pub(crate) mod other_outboxes;
 mod parameters;
 
 use std::str::FromStr;
-use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
@@ -36,7 +35,7 @@ const ENCODE: &str = "percent-encode the password: / as %2F, ? as %3F, # as %23,
 pub(crate) struct Database {
     pub(crate) name: String,
     url: Url,
-    outbox: OnceCell<Arc<dyn Operations>>,
+    outbox: OnceCell<Operations>,
     /// Set after the search for other outboxes, whose warning is printed once.
     searched: OnceCell<()>,
 }
@@ -59,7 +58,7 @@ impl Database {
         }
     }
 
-    pub(crate) fn of_service(outbox: Arc<dyn Operations>) -> Self {
+    pub(crate) fn of_service(outbox: Operations) -> Self {
         Self {
             name: outbox.service().to_owned(),
             outbox: outbox.into(),
@@ -73,15 +72,15 @@ impl Database {
     }
 
     /// The outbox, if it is connected.
-    pub(crate) fn connected(&self) -> Option<Arc<dyn Operations>> {
+    pub(crate) fn connected(&self) -> Option<Operations> {
         self.outbox.get().cloned()
     }
 
     /// Connects, and checks that this program knows the tables. Warns if the service seems to use other ones.
-    pub(crate) async fn open(&self) -> Result<Arc<dyn Operations>> {
+    pub(crate) async fn open(&self) -> Result<Operations> {
         let outbox = self.open_without_warning().await?;
         let search = || async {
-            if let Some(others) = OtherOutboxes::find(&*outbox).await.likely() {
+            if let Some(others) = OtherOutboxes::find(&outbox).await.likely() {
                 warn(others);
             }
         };
@@ -90,11 +89,11 @@ impl Database {
     }
 
     /// Like [`open`](Self::open), for a command that has the other outboxes in its result.
-    pub(crate) async fn open_without_warning(&self) -> Result<Arc<dyn Operations>> {
+    pub(crate) async fn open_without_warning(&self) -> Result<Operations> {
         let outbox = self.connect().await?;
         let checked = outbox.check_migrations().await;
         if let Err(Error::NotMigrated { found: 0, .. }) = checked
-            && let Some(remedy) = OtherOutboxes::find(&*outbox)
+            && let Some(remedy) = OtherOutboxes::find(&outbox)
                 .await
                 .remedy_for_missing_tables()
         {
@@ -105,7 +104,7 @@ impl Database {
     }
 
     /// Connects, whatever the state of the tables.
-    pub(crate) async fn connect(&self) -> Result<Arc<dyn Operations>> {
+    pub(crate) async fn connect(&self) -> Result<Operations> {
         let connect = async {
             let outbox = self.connect_quietly().await?;
             // Only now is it certain that no parameter is a part of the password.
@@ -150,7 +149,7 @@ impl Database {
         }
     }
 
-    async fn connect_quietly(&self) -> Result<Arc<dyn Operations>> {
+    async fn connect_quietly(&self) -> Result<Operations> {
         match self.url.base.split(':').next() {
             #[cfg(feature = "sqlite")]
             Some("sqlite") => self.connect_to::<sqlx::Sqlite>(self.options()?).await,
@@ -196,7 +195,7 @@ impl Database {
     async fn connect_to<DB: Backend>(
         &self,
         options: <DB::Connection as Connection>::Options,
-    ) -> Result<Arc<dyn Operations>> {
+    ) -> Result<Operations> {
         // A pool would retry until its timeout, and hide the cause.
         let connection = timeout(CONNECT_TIMEOUT, options.connect())
             .await

@@ -6,6 +6,7 @@ use std::time::Duration;
 use anyhow::{Result, anyhow};
 use outbox_runtime::Error;
 use outbox_runtime::inspect::Finding;
+use outbox_runtime::operations::OperationError;
 use sqlx::error::DatabaseError;
 use tokio::time::timeout;
 
@@ -39,8 +40,11 @@ pub(crate) fn broker_failed(error: &anyhow::Error) -> Finding {
 pub(crate) fn explain(error: &anyhow::Error) -> String {
     let mut text = String::new();
     for cause in error.chain() {
-        let known = cause
-            .downcast_ref()
+        let stored = match cause.downcast_ref() {
+            Some(OperationError::Store(error)) => Some(error),
+            _ => cause.downcast_ref(),
+        };
+        let known = stored
             .and_then(of_tables)
             .or_else(|| cause.downcast_ref().and_then(of_database));
         let is_last = known.is_some();

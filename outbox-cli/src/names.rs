@@ -1,7 +1,5 @@
 //! Explains an empty result that a misspelt name has caused.
 
-use std::sync::Arc;
-
 use outbox_runtime::inspect::text::nearest;
 use outbox_runtime::inspect::{KnownNames, NameKind};
 use outbox_runtime::operations::Operations;
@@ -18,10 +16,7 @@ pub(crate) fn did_you_mean<'a>(name: &str, known: impl IntoIterator<Item = &'a s
 }
 
 /// Prints a warning for each name that none of the outboxes knows. The result and the exit code stay the same.
-pub(crate) async fn warn_if_unknown(
-    outboxes: &[Arc<dyn Operations>],
-    names: &[(NameKind, Option<&str>)],
-) {
+pub(crate) async fn warn_if_unknown(outboxes: &[Operations], names: &[(NameKind, Option<&str>)]) {
     if outboxes.is_empty() || names.iter().all(|(_, name)| name.is_none()) {
         return;
     }

@@ -1,7 +1,6 @@
 //! What all commands share: the databases, the format of the output, and the confirmation of changes.
 
 use std::io;
-use std::sync::Arc;
 
 use anyhow::{Context, Result, bail, ensure};
 use futures_util::future::join_all;
@@ -69,7 +68,7 @@ struct Outcome<R> {
 }
 
 impl Session {
-    pub(crate) async fn new(args: GlobalArgs, own: Option<Arc<dyn Operations>>) -> Result<Self> {
+    pub(crate) async fn new(args: GlobalArgs, own: Option<Operations>) -> Result<Self> {
         let mut databases: Vec<_> = own.map(Database::of_service).into_iter().collect();
         for database in args.database.iter().flat_map(|text| Database::parse(text)) {
             let name = &database.name;
@@ -121,7 +120,7 @@ impl Session {
     }
 
     /// The outbox for a command that works on a single database.
-    pub(crate) async fn one(&self) -> Result<Arc<dyn Operations>> {
+    pub(crate) async fn one(&self) -> Result<Operations> {
         match self.databases()? {
             [database] => database.open().await,
             _ => bail!(

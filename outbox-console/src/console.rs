@@ -1,5 +1,4 @@
 use std::fmt;
-use std::sync::Arc;
 
 use axum::Router;
 use axum::http::request::Parts;
@@ -59,7 +58,7 @@ impl<A> Console<A> {
     pub fn service<DB: Backend>(self, outbox: &Outbox<DB>) -> Self {
         let operations = outbox.operations();
         self.service_with(outbox.service(), move || {
-            std::future::ready(Ok(Arc::clone(&operations)))
+            std::future::ready(Ok(operations.clone()))
         })
     }
 
@@ -72,7 +71,7 @@ impl<A> Console<A> {
         open: impl Fn() -> F + Send + Sync + 'static,
     ) -> Self
     where
-        F: Future<Output = Result<Arc<dyn Operations>, String>> + Send + 'static,
+        F: Future<Output = Result<Operations, String>> + Send + 'static,
     {
         let service = Service::new(name.into(), open);
         self.services.retain(|other| other.name != service.name);

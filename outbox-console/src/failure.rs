@@ -1,11 +1,7 @@
 use axum::http::StatusCode;
 use outbox_runtime::Error;
-use outbox_runtime::dead_letters::DeadLetterError;
-use outbox_runtime::external_calls::ExternalCallsError;
 use outbox_runtime::inspect::text;
-use outbox_runtime::operations::PauseError;
-use outbox_runtime::saga::SagasError;
-use outbox_runtime::schedules::ScheduleError;
+use outbox_runtime::operations::OperationError;
 
 pub(crate) type Result<T, E = Failure> = std::result::Result<T, E>;
 
@@ -44,23 +40,11 @@ impl From<Error> for Failure {
 }
 
 /// An operation either fails in the database, or refuses the request.
-macro_rules! from_operation {
-    ($($error:ident),+) => {$(
-        impl From<$error> for Failure {
-            fn from(error: $error) -> Self {
-                match error {
-                    $error::Store(error) => error.into(),
-                    error => Self::new(StatusCode::UNPROCESSABLE_ENTITY, text::of_error(&error)),
-                }
-            }
+impl From<OperationError> for Failure {
+    fn from(error: OperationError) -> Self {
+        match error {
+            OperationError::Store(error) => error.into(),
+            error => Self::new(StatusCode::UNPROCESSABLE_ENTITY, text::of_error(&error)),
         }
-    )+};
+    }
 }
-
-from_operation!(
-    DeadLetterError,
-    ExternalCallsError,
-    PauseError,
-    SagasError,
-    ScheduleError
-);

@@ -1,4 +1,4 @@
-use std::sync::{Arc, OnceLock};
+use std::sync::OnceLock;
 use std::time::Duration;
 
 use axum::http::StatusCode;
@@ -10,7 +10,7 @@ use crate::failure::{Failure, Result};
 /// The time that a page waits for a database.
 const TIMEOUT: Duration = Duration::from_secs(15);
 
-pub(crate) type Outbox = Arc<dyn Operations>;
+pub(crate) type Outbox = Operations;
 type Opening = BoxFuture<'static, Result<Outbox, String>>;
 
 /// The database of one service.

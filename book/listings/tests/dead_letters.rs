@@ -105,7 +105,7 @@ async fn dead_letters_are_listed_and_shown() -> TestResult {
     Ok(())
 }
 
-async fn retry_lamps(dead_letters: &DeadLetters<Postgres>) -> Result<u64, DeadLetterError> {
+async fn retry_lamps(dead_letters: &DeadLetters) -> Result<u64, DeadLetterError> {
     let lamps = ParkedFilter::new().event_type("LampSwitched");
     let plan = dead_letters.dry_run(OperatorAction::Requeue, lamps.clone());
     let plan = plan.finish().await?;
@@ -120,7 +120,7 @@ async fn retry_lamps(dead_letters: &DeadLetters<Postgres>) -> Result<u64, DeadLe
     Ok(total)
 }
 
-async fn give_up(dead_letters: &DeadLetters<Postgres>) -> Result<u64, DeadLetterError> {
+async fn give_up(dead_letters: &DeadLetters) -> Result<u64, DeadLetterError> {
     let ids = [1, 2, 99].map(ParkedId::new);
     let note = Note::new("ada", "test data, agreed with the lamp team")?;
     let mut run = dead_letters.discard(Selection::from_iter(ids), note);

@@ -1,9 +1,7 @@
 use std::io::{self, IsTerminal};
 
 use anyhow::{Result, ensure};
-use outbox_runtime::external_calls::{
-    ExternalCallsError, Settlement, SettlementReport, UnsettledCall,
-};
+use outbox_runtime::external_calls::{Settlement, SettlementReport, UnsettledCall};
 use outbox_runtime::inspect::text::{option, shorten};
 use outbox_runtime::operations::Mode;
 use serde::Serialize;
@@ -113,9 +111,11 @@ impl SettleArgs {
                     .list_calls(Some(id.saturating_sub(1)), 1)
                     .await?
                     .pop();
-                let mut call = call
-                    .filter(|call| call.id == id)
-                    .ok_or(ExternalCallsError::NotFound(id))?;
+                let mut call = call.filter(|call| call.id == id).ok_or_else(|| {
+                    anyhow::anyhow!(
+                        "unknown external call {id}; use an id from the list of unsettled calls"
+                    )
+                })?;
                 call.attempts = self.attempts.unwrap_or_default();
                 Settlement::did_not_happen(&call)
             }

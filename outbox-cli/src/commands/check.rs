@@ -83,7 +83,7 @@ impl Args {
 async fn check_database(database: &Database) -> Result<DatabaseCheck> {
     let outbox = database.connect().await?;
     let mut check = in_time(outbox.check_database()).await?;
-    let others = OtherOutboxes::find(&*outbox).await;
+    let others = OtherOutboxes::find(&outbox).await;
     let checked = in_time(async { anyhow::Ok(outbox.check_migrations().await) }).await;
     if let Ok(Err(Error::NotMigrated { found: 0, .. })) = checked
         && let Some(remedy) = others.remedy_for_missing_tables()

@@ -2,7 +2,8 @@ use std::panic::{self, PanicHookInfo};
 
 use anyhow::{Context, Result, bail};
 use futures_util::future::join_all;
-use outbox_runtime::inspect::{ContractCheck, ContractCheckError, PayloadCounts, Services};
+use outbox_runtime::inspect::{ContractCheck, PayloadCounts, Services};
+use outbox_runtime::operations::OperationError;
 
 use crate::database::Database;
 use crate::errors::{explain, in_time};
@@ -34,7 +35,7 @@ impl Command {
         let Self::Check { newest, ignore } = self;
         // Without databases, this fails only for a reason that no argument can fix.
         let without_databases = Services::new().check_contracts("", 0, &[]).await;
-        if matches!(without_databases, Err(ContractCheckError::NoEventTypes)) {
+        if matches!(without_databases, Err(OperationError::Refused(_))) {
             bail!(NO_EVENT_TYPES);
         }
         let own = match session.databases()? {

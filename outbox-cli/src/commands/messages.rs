@@ -100,7 +100,7 @@ impl Command {
     }
 }
 
-async fn parked_ids(id: MessageRef, outbox: &dyn Operations) -> Result<Vec<ParkedId>> {
+async fn parked_ids(id: MessageRef, outbox: &Operations) -> Result<Vec<ParkedId>> {
     let ids = id.parked_ids(outbox).await?;
     ensure!(
         !ids.is_empty(),

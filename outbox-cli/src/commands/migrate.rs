@@ -97,19 +97,19 @@ async fn plan(database: &Database) -> Result<Migrated> {
 async fn run_on(database: &Database, dry_run: bool) -> Result<Migrated> {
     let (mut plan, outbox) = (plan(database).await?, database.connect().await?);
     if plan.is_new
-        && let Some(others) = OtherOutboxes::find(&*outbox).await.likely()
+        && let Some(others) = OtherOutboxes::find(&outbox).await.likely()
     {
         warn(format!("this can create a second outbox, because {others}"));
     }
     plan.dry_run = dry_run;
     if !dry_run && !plan.migrations.is_empty() {
-        migrate(&*outbox).await?;
+        migrate(&outbox).await?;
     }
     Ok(plan)
 }
 
 /// Migrates, and prints what the runtime logs about a wait for a lock.
-async fn migrate(outbox: &dyn Operations) -> Result<()> {
+async fn migrate(outbox: &Operations) -> Result<()> {
     let service = outbox.shown_name().await;
     let log = tracing_subscriber::fmt()
         .with_env_filter("outbox_cli=warn,outbox_runtime::store=warn")

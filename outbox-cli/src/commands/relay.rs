@@ -63,7 +63,7 @@ pub(crate) struct Args {
 
 /// The relay of one database.
 struct Relay {
-    outbox: Arc<dyn Operations>,
+    outbox: Operations,
     broker: Arc<dyn Broker>,
     health: HealthHandle,
 }
@@ -118,7 +118,7 @@ impl Args {
             let open = async {
                 let outbox = database.open().await?;
                 anyhow::Ok(Relay {
-                    broker: self.open_broker(&*outbox).await?,
+                    broker: self.open_broker(&outbox).await?,
                     outbox,
                     health: HealthHandle::new(),
                 })
@@ -129,7 +129,7 @@ impl Args {
     }
 
     /// Opens the broker with the routing of a service.
-    async fn open_broker(&self, outbox: &dyn Operations) -> Result<Arc<dyn Broker>> {
+    async fn open_broker(&self, outbox: &Operations) -> Result<Arc<dyn Broker>> {
         outbox.check_migrations().await?;
         let mode = match self.structured {
             true => ContentMode::Structured,

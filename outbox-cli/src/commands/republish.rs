@@ -2,7 +2,8 @@ use anyhow::{Context, Result, anyhow};
 use futures_util::future::join_all;
 use outbox_runtime::inspect::NameKind;
 use outbox_runtime::operations::Mode;
-use outbox_runtime::republish::{RepublishError, RepublishRequest, Republished};
+use outbox_runtime::operations::OperationError;
+use outbox_runtime::republish::{RepublishRequest, Republished};
 use serde::Serialize;
 use time::OffsetDateTime;
 
@@ -161,9 +162,11 @@ impl Args {
     }
 }
 
-fn with_remedy(error: RepublishError) -> anyhow::Error {
+fn with_remedy(error: OperationError) -> anyhow::Error {
     match error {
-        RepublishError::UnknownConsumer { consumer, known } => anyhow!(
+        OperationError::UnknownConsumer {
+            consumer, known, ..
+        } => anyhow!(
             "the service has no consumer `{consumer}` (known: {}); if it belongs to another service, pass `--group`{}",
             or_dash((!known.is_empty()).then(|| known.join(", "))),
             did_you_mean(&consumer, known.iter().map(String::as_str))

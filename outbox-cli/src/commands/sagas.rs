@@ -6,9 +6,9 @@ use outbox_runtime::dead_letters::{ParkedMessage, ParkedState};
 use outbox_runtime::inspect::NameKind;
 use outbox_runtime::inspect::text::option;
 use outbox_runtime::operations::Mode;
+use outbox_runtime::operations::OperationError;
 use outbox_runtime::saga::{
     HistoryEntry, SagaAction, SagaDetails, SagaFilter, SagaReport, SagaStatus, SagaSummary,
-    SagasError,
 };
 use serde::Serialize;
 
@@ -226,10 +226,11 @@ impl SagaArgs {
             self.warn_if_unknown(session).await;
         }
         let details = found.ok_or_else(|| match errors.is_empty() {
-            true => anyhow!(SagasError::NotFound {
-                saga: self.saga.clone(),
-                id: self.id.clone(),
-            }),
+            true => anyhow!(
+                "unknown saga {} {:?}; use a name and an id from the list of sagas",
+                self.saga,
+                self.id
+            ),
             false => anyhow!("no reachable database has this saga; {}", errors.join("; ")),
         })?;
         session.print(&Details {
@@ -255,7 +256,7 @@ impl SagaArgs {
                 let parked = std::mem::take(&mut details.parked_events);
                 Ok((Some(details), parked))
             }
-            Err(SagasError::NotFound { .. }) => {
+            Err(OperationError::NotFound(_)) => {
                 Ok((None, outbox.parked_saga_events(saga, id).await?))
             }
             Err(error) => Err(error.into()),
@@ -277,7 +278,7 @@ impl SagaArgs {
         };
         let result = session.change(args, change).await;
         let error = result.as_ref().err().and_then(|error| error.downcast_ref());
-        if matches!(error, Some(SagasError::NotFound { .. })) {
+        if matches!(error, Some(OperationError::NotFound(_))) {
             self.warn_if_unknown(session).await;
         }
         result

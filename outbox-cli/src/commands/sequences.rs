@@ -2,9 +2,8 @@ use anyhow::Result;
 use outbox_runtime::inspect::NameKind;
 use outbox_runtime::inspect::text::{option, quote};
 use outbox_runtime::operations::Mode;
-use outbox_runtime::sequences::{
-    MAX_LIMIT, SequencesError, StreamChange, StreamFilter, StreamSummary,
-};
+use outbox_runtime::operations::OperationError;
+use outbox_runtime::sequences::{MAX_LIMIT, StreamChange, StreamFilter, StreamSummary};
 use serde::Serialize;
 
 use crate::args::ChangeArgs;
@@ -102,10 +101,7 @@ impl ListArgs {
             filter = filter.after(consumer, stream);
         }
         let outbox = database.open().await?;
-        let streams = outbox
-            .list_sequences(&filter, self.limit)
-            .await
-            .map_err(with_remedy)?;
+        let streams = outbox.list_sequences(&filter, self.limit).await?;
         let last = streams
             .last()
             .filter(|_| streams.len() == self.limit as usize);
@@ -124,25 +120,17 @@ impl SetArgs {
         let set = |mode: Mode| async move {
             let dry_run = mode == Mode::DryRun;
             let change = outbox.set_sequence(&self.consumer, &self.stream, self.number, mode);
-            let change = change.await.map_err(with_remedy)?;
+            let change = change.await?;
             Ok(Changed { dry_run, change })
         };
         let result = session.change(&self.change, set).await;
         let error = result.as_ref().err().and_then(|error| error.downcast_ref());
-        if matches!(error, Some(SequencesError::NotFound { .. })) {
+        if matches!(error, Some(OperationError::NotFound(_))) {
             session
                 .warn_if_unknown(&[(NameKind::Consumer, Some(self.consumer.as_str()))])
                 .await;
         }
         result
-    }
-}
-
-/// Unwraps an error of the store, so that it gets the remedy for operators.
-fn with_remedy(error: SequencesError) -> anyhow::Error {
-    match error {
-        SequencesError::Store(error) => error.into(),
-        error => error.into(),
     }
 }
 

@@ -89,7 +89,7 @@ impl Args {
             status.add_unread(messages);
         }
         findings.extend(status.findings(self.max_age));
-        let others = OtherOutboxes::find(&*outbox).await;
+        let others = OtherOutboxes::find(&outbox).await;
         findings.extend(others.own);
         if let Some(messages) = unread.flatten().filter(|&n| n > self.max_unread) {
             findings.push(Finding::warning(

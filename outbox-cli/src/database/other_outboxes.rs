@@ -26,7 +26,7 @@ pub(crate) struct OtherOutboxes {
 
 impl OtherOutboxes {
     /// No command fails because of this search. Its own queries report a failing database.
-    pub(crate) async fn find(outbox: &dyn Operations) -> Self {
+    pub(crate) async fn find(outbox: &Operations) -> Self {
         let mut others = Self::default();
         let found = timeout(CONNECT_TIMEOUT, outbox.other_outboxes()).await;
         for finding in found.into_iter().flatten().flatten() {

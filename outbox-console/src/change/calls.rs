@@ -1,7 +1,8 @@
 use maud::{Html, html};
 use outbox_runtime::dead_letters::Note;
-use outbox_runtime::external_calls::{ExternalCallsError, Settlement, SettlementReport};
+use outbox_runtime::external_calls::{Settlement, SettlementReport};
 use outbox_runtime::operations::Mode;
+use outbox_runtime::operations::OperationError;
 use serde_json::value::RawValue;
 
 use super::progress::Progress;
@@ -60,7 +61,12 @@ impl SettleCall {
                     .list_calls(Some(self.id.saturating_sub(1)), 1)
                     .await?;
                 let call = calls.into_iter().find(|call| call.id == self.id);
-                let mut call = call.ok_or(ExternalCallsError::NotFound(self.id))?;
+                let mut call = call.ok_or_else(|| {
+                    OperationError::NotFound(format!(
+                        "unknown external call {}; use an id from the list of unsettled calls",
+                        self.id
+                    ))
+                })?;
                 call.attempts = *attempts;
                 Settlement::did_not_happen(&call)
             }

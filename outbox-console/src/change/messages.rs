@@ -63,7 +63,7 @@ impl ChangeMessages {
                 ids.extend(page.messages.iter().map(|it| it.id));
             }
             for id in named {
-                ids.extend(id.parked_ids(&*outbox).await?);
+                ids.extend(id.parked_ids(&outbox).await?);
             }
             Ok(ids)
         });
@@ -107,7 +107,8 @@ impl Change for ChangeMessages {
     async fn plan(&self, outbox: &Outbox, here: Link) -> Result<Plan> {
         let preview = outbox.preview_messages(self.action, self.selection.clone());
         let preview = preview.await?;
-        let (selected, sample) = (preview.selected, &preview.sample);
+        let selected = preview.selected;
+        let sample = &preview.sample;
         let is_sample = selected > sample.len() as u64;
         let columns = [
             "Message",
@@ -154,7 +155,8 @@ impl Change for ChangeMessages {
             done = totals.done;
             progress.set(totals.done + totals.refused, self.total);
         };
-        let (selection, mode) = (self.selection.clone(), Mode::Apply(note));
+        let selection = self.selection.clone();
+        let mode = Mode::Apply(note);
         let totals = outbox.change_messages(self.action, selection, mode, &mut show);
         let totals = totals.await.map_err(|error| {
             let Failure { status, message } = error.into();

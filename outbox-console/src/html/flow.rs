@@ -117,7 +117,8 @@ impl Picture<'_> {
     }
 
     fn event_node(&self, index: usize, step: &TraceStep) -> Html {
-        let (problem, steps) = (self.problem(index, None), &self.trace.steps);
+        let problem = self.problem(index, None);
+        let steps = &self.trace.steps;
         let start = steps.iter().map(|step| step.at).min().unwrap_or(step.at);
         let offset = (step.at - start).try_into().unwrap_or_default();
         // The steps are a tree, depth first. The cause is named only if it is not the step above.

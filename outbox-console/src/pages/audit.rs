@@ -17,10 +17,8 @@ const MAX_RUNS: u32 = 50;
 
 pub(crate) async fn show(request: &Request) -> Result<View> {
     let (name, period) = request.params.choice("period", PERIODS)?;
-    let (since, by) = (
-        OffsetDateTime::now_utc() - period,
-        request.params.typed("by"),
-    );
+    let since = OffsetDateTime::now_utc() - period;
+    let by = request.params.typed("by");
     let runs = request.each(|outbox| async move { Ok(outbox.audit(since, by, MAX_RUNS).await?) });
     let cards = parts::cards(request, &runs.await?, |_, runs: &Vec<_>| {
         let columns = ["Time", "By", "Action", "About", "Reason"];

@@ -13,10 +13,11 @@ use crate::link::Page;
 use crate::request::Request;
 
 pub(crate) async fn show(request: &Request) -> Result<View> {
-    let (service, id) = (request.service()?, request.params.message("id")?);
+    let service = request.service()?;
+    let id = request.params.message("id")?;
     let found = service.read(|outbox| async move {
         let not_found = || Failure::not_found(Refusal::NotFound.to_string());
-        let mut ids = id.parked_ids(&*outbox).await?.into_iter();
+        let mut ids = id.parked_ids(&outbox).await?.into_iter();
         let details = outbox
             .show_message(ids.next().ok_or_else(not_found)?)
             .await?;

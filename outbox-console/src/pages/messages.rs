@@ -82,8 +82,10 @@ pub(crate) fn filter(params: &Params) -> Result<ParkedFilter> {
 }
 
 pub(crate) async fn show(request: &Request) -> Result<View> {
-    let (service, params) = (request.service()?, &request.params);
-    let (filter, after) = (filter(params)?, params.parse("after")?);
+    let service = request.service()?;
+    let params = &request.params;
+    let filter = filter(params)?;
+    let after = params.parse("after")?;
     let (state, _) = params.choice("state", STATES)?;
     let page = service
         .read(|outbox| async move { Ok(outbox.list_messages(&filter, after, ROWS).await?) })

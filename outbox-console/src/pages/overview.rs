@@ -154,7 +154,7 @@ fn page_of(service: &str, code: &str) -> Option<(&'static str, Link)> {
             "See the messages",
             at(Page::Messages).with("state", "parked"),
         ),
-        "unknown_calls" => ("See the calls", at(Page::Calls)),
+        "unknown_calls" | "unsettled_calls" => ("See the calls", at(Page::Calls)),
         "overdue_schedules" => ("See the schedules", at(Page::Schedules)),
         "overdue_sagas" => ("See the sagas", at(Page::Sagas).with("status", "overdue")),
         "late_consumer" | "late_reader" | "missing_consumer" | "consumer_paused" => {
@@ -178,7 +178,8 @@ fn numbers(status: &Status) -> Html {
         .chain(status.relay.oldest_age)
         .max()
         .unwrap_or_default();
-    let (dead, retrying) = (parked(|it| it.dead), parked(|it| it.retrying));
+    let dead = parked(|it| it.dead);
+    let retrying = parked(|it| it.retrying);
     html! {
         dl.numbers {
             div { dt { "Longest delay" } dd.bad[delay > MAX_AGE] { (text::duration(delay)) } }

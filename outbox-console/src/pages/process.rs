@@ -122,7 +122,8 @@ fn verdict(trace: &Trace) -> Html {
 }
 
 fn show_problem(request: &Request, trace: &Trace, problem: &TraceProblem) -> Html {
-    let (service, heading) = (&problem.service, html! { strong { (problem.summary) } });
+    let service = &problem.service;
+    let heading = html! { strong { (problem.summary) } };
     let (label, link) = match &problem.kind {
         ProblemKind::Parked(parked) => {
             return message::next_step(request, Tone::Bad, &heading, service, parked);

@@ -13,7 +13,8 @@ use crate::request::Request;
 pub(crate) async fn show(request: &Request) -> Result<View> {
     let services = request.each(|outbox| async move { Ok(outbox.status().await?) });
     let body = parts::cards(request, &services.await?, |service, status: &Status| {
-        let (relay, instances) = (&status.relay, status.instances.iter());
+        let relay = &status.relay;
+        let instances = status.instances.iter();
         let is_running = |owner| {
             instances
                 .clone()

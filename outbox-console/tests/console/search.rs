@@ -16,6 +16,7 @@ on_each_database!(
     the_audit_names_the_aggregate_and_its_page_shows_the_repair,
     a_pause_does_not_count_dead_letters_as_waiting,
     shards_with_an_expired_lease_have_no_relay,
+    unsettled_calls_lead_to_the_calls,
 );
 
 /// Commits a trip of the order 17, which becomes a dead letter.
@@ -119,4 +120,19 @@ async fn shards_with_an_expired_lease_have_no_relay<DB: TestDatabase>(fixture: F
     site.get("relays")
         .await
         .check(200, &[">64</dd></div></dl>"]);
+}
+
+async fn unsettled_calls_lead_to_the_calls<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let site = Site::start(Console::new(&fixture.outbox)).await;
+    fixture.add_lease("consumer", Duration::from_hours(1)).await;
+    let report = r#"UPDATE outbox_lease SET health = 'late calls',
+        health_reasons = '[{"warning_code": "unsettled_calls", "problem": "late calls"}]'"#;
+    fixture.run_sql(report).await;
+    let page = site.get("overview").await;
+    assert!(
+        !page
+            .check(200, &["See the calls"])
+            .html
+            .contains("See the instances")
+    );
 }

@@ -9,12 +9,15 @@ use super::tasks::sampling::{self, Sampler};
 use crate::broker::Publisher;
 use crate::error::options_error::OptionsError;
 use crate::health::HealthHandle;
+use crate::operator::operations::Operations;
 use crate::relay::{RelayOptions, RelayPart};
-use crate::service::Service;
 
-impl Service {
-    /// An app would also check the program's aggregates, replace the service's routing and complete an upgrade.
-    pub(crate) async fn run_relay_alone(
+impl Operations {
+    /// Runs a relay until `shutdown` resolves, see [`Relay::run_until`](crate::relay::Relay::run_until).
+    ///
+    /// Like an [`App`](crate::App), it restarts the relay after a panic, checks the database and the broker's settings
+    /// for `health`, and samples metrics.
+    pub async fn run_relay(
         &self,
         publisher: Arc<dyn Publisher>,
         options: RelayOptions,
@@ -23,11 +26,11 @@ impl Service {
     ) -> Result<(), OptionsError> {
         options.check()?;
         let deadline = options.shutdown_deadline;
-        let mut relay = RelayPart::new(self.clone(), Arc::clone(&publisher));
+        let mut relay = RelayPart::new(self.service.clone(), Arc::clone(&publisher));
         (relay.options, relay.health) = (options, health.clone());
         crate::telemetry::metrics::describe();
         let running = RunningApp::start(AppParts {
-            service: self.clone(),
+            service: self.service.clone(),
             relay: Some(relay),
             consumer: None,
             starting: None,
@@ -35,7 +38,7 @@ impl Service {
             retention: None,
             #[cfg(feature = "recurring")]
             recurring: crate::recurring::RecurringTask::new(
-                self.clone(),
+                self.service.clone(),
                 health.clone(),
                 Vec::new(),
             ),
@@ -43,7 +46,7 @@ impl Service {
             routing: None,
             #[cfg(feature = "metrics")]
             sampler: Some(Sampler {
-                service: self.clone(),
+                service: self.service.clone(),
                 interval: sampling::INTERVAL,
                 consumers: [("", "")].into(),
                 subscriber: None,

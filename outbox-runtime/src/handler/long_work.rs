@@ -29,6 +29,11 @@ impl CallRegistration {
         matches!(self.on_unknown, OnUnknown::Repeat)
     }
 
+    /// Whether a request is on time within its timeout. A long job is not late because of a failure or two.
+    pub(crate) fn is_on_time_after(&self, failures: u64) -> bool {
+        failures == 0 || failures < 3 && self.timeout > USUAL_DURATION
+    }
+
     /// Whether the next instance can send a request at once if a shutdown has cancelled it. Otherwise, the provider first
     /// needs time to finish, so that a lookup or an operator finds the result.
     pub(crate) const fn continues_after_shutdown(&self) -> bool {

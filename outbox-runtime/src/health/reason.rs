@@ -6,8 +6,10 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct HealthReason {
-    /// The code of its critical finding in `outbox status`. Without one, it is the warning `degraded`.
+    /// The code of its critical finding in `outbox status`. Without one, it is a warning.
     pub(crate) critical_code: Option<String>,
+    /// The code of that warning, by which a tool finds its page. Default: `degraded`.
+    pub(crate) warning_code: Option<String>,
     pub(crate) problem: String,
     /// `None` if only the log can show what to do.
     pub(crate) remedy: Option<String>,

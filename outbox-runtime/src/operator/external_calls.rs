@@ -15,8 +15,9 @@ use uuid::Uuid;
 use self::shape::Shape;
 use super::mode::Mode;
 use super::note::Note;
-use crate::domain::{InvalidValue, MessageId};
+use crate::domain::MessageId;
 use crate::handler::HandlerRegistration;
+use crate::operator::operations::{OperationError, Operations};
 use crate::service::{Service, store_read};
 use crate::store::Session;
 use crate::store::commit::storable;
@@ -30,9 +31,9 @@ const SETTLING: &str = "settling an external call";
 
 impl<DB: Backend> Outbox<DB> {
     /// Lists and settles external calls whose result is unknown.
-    pub fn external_calls(&self) -> ExternalCalls<DB> {
+    pub fn external_calls(&self) -> ExternalCalls {
         ExternalCalls {
-            outbox: self.clone(),
+            operations: self.operations(),
         }
     }
 }
@@ -55,9 +56,9 @@ impl<DB: Backend> Outbox<DB> {
 ///     Ok(())
 /// }
 /// ```
-#[derive(Debug)]
-pub struct ExternalCalls<DB: Backend> {
-    outbox: Outbox<DB>,
+#[derive(Debug, Clone)]
+pub struct ExternalCalls {
+    operations: Operations,
 }
 
 /// A call that may have been sent and has no answer. [`ExternalCalls`] has an example.
@@ -156,45 +157,11 @@ pub struct SettlementReport {
     pub answer_fits: Option<bool>,
 }
 
-/// An error when listing or settling external calls.
-#[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
-pub enum ExternalCallsError {
-    /// The limit is out of range.
-    #[error("`limit` must be between 1 and {MAX_LIMIT}, got {0}")]
-    Limit(u32),
-    /// No call has this id.
-    #[error("unknown external call {0}; use an id from the list of unsettled calls")]
-    NotFound(i64),
-    /// The call has an answer, or was certainly not sent.
-    #[error("the result of external call {0} is already known; there is nothing to settle")]
-    AlreadyKnown(i64),
-    /// There was a further request since the call was listed.
-    #[error(
-        "external call {0} has changed since it was listed; list it again, and check it at the provider"
-    )]
-    Changed(i64),
-    /// A request may still be in progress.
-    #[error("a request of external call {id} may be in progress; check again in {wait:?}")]
-    InProgress {
-        /// The id of the call.
-        id: i64,
-        /// The time until its lease ends.
-        wait: Duration,
-    },
-    /// The call's handler could not decode the answer.
-    #[error("invalid answer; use the type that the external call returns")]
-    InvalidAnswer(#[source] InvalidValue),
-    /// The database failed.
-    #[error(transparent)]
-    Store(#[from] Error),
-}
-
-impl<DB: Backend> ExternalCalls<DB> {
+impl ExternalCalls {
     /// Lists up to `limit` unsettled calls in the order of their ids. For the next page, pass the last id as `after`.
     ///
     /// # Errors
-    /// [`ExternalCallsError`] if `limit` is not between 1 and 1,000, or if the database fails.
+    /// [`OperationError`] if `limit` is not between 1 and 1,000, or if the database fails.
     ///
     /// # Cancel safety
     /// Cancel safe: it only reads.
@@ -202,8 +169,8 @@ impl<DB: Backend> ExternalCalls<DB> {
         &self,
         after: Option<i64>,
         limit: u32,
-    ) -> Result<Vec<UnsettledCall>, ExternalCallsError> {
-        self.outbox.inner.list_calls(after, limit).await
+    ) -> Result<Vec<UnsettledCall>, OperationError> {
+        self.operations.list_calls(after, limit).await
     }
 
     /// Reports what [`settle`](Self::settle) would do. It runs the same checks and statements, and rolls back.
@@ -217,9 +184,8 @@ impl<DB: Backend> ExternalCalls<DB> {
         &self,
         id: i64,
         settlement: &Settlement,
-    ) -> Result<SettlementReport, ExternalCallsError> {
-        self.outbox
-            .inner
+    ) -> Result<SettlementReport, OperationError> {
+        self.operations
             .settle_call(id, settlement, Mode::DryRun)
             .await
     }
@@ -230,7 +196,7 @@ impl<DB: Backend> ExternalCalls<DB> {
     /// [`SettlementReport::answer_fits`] of a dry run. An operator's answer can be replaced until its message is handled.
     ///
     /// # Errors
-    /// [`ExternalCallsError`] if the call can't be settled now, if the answer is invalid, or if the database fails.
+    /// [`OperationError`] if the call can't be settled now, if the answer is invalid, or if the database fails.
     ///
     /// # Cancel safety
     /// Cancel safe: it is one transaction.
@@ -239,30 +205,127 @@ impl<DB: Backend> ExternalCalls<DB> {
         id: i64,
         settlement: &Settlement,
         note: Note,
-    ) -> Result<SettlementReport, ExternalCallsError> {
-        self.outbox
-            .inner
+    ) -> Result<SettlementReport, OperationError> {
+        self.operations
             .settle_call(id, settlement, Mode::Apply(note))
             .await
     }
 }
 
-impl Service {
-    pub(crate) async fn list_calls(
+impl Operations {
+    /// See [`ExternalCalls::list`](crate::external_calls::ExternalCalls::list).
+    pub async fn list_calls(
         &self,
         after: Option<i64>,
         limit: u32,
-    ) -> Result<Vec<UnsettledCall>, ExternalCallsError> {
-        if !(1..=MAX_LIMIT).contains(&limit) {
-            return Err(ExternalCallsError::Limit(limit));
-        }
-        let mut connection = self.connection().await?;
+    ) -> Result<Vec<UnsettledCall>, OperationError> {
+        Error::check_range("limit", limit.into(), MAX_LIMIT.into())?;
+        let mut connection = self.service.connection().await?;
         let calls = self
+            .service
             .read_calls(&mut *connection, after.unwrap_or(0), limit.into())
             .await;
         Ok(calls.map_err(Error::database("listing external calls"))?)
     }
 
+    /// See [`ExternalCalls::settle`](crate::external_calls::ExternalCalls::settle).
+    pub async fn settle_call(
+        &self,
+        id: i64,
+        settlement: &Settlement,
+        mode: Mode,
+    ) -> Result<SettlementReport, OperationError> {
+        let shape = self.expected_shape(id).await?;
+        let mut transaction = self.service.begin_write().await?;
+        let connection = transaction.connection();
+        let store = &*self.service.store;
+        let report = self
+            .plan_settlement(connection, id, settlement, shape)
+            .await?;
+        let Mode::Apply(note) = mode else {
+            transaction.rollback().await?;
+            return Ok(report);
+        };
+        let (note, action) = (note.row(self.service.clock.new_id()), settlement.action());
+        store
+            .note_call(connection, id, action, note)
+            .await
+            .map_err(Error::database(SETTLING))?;
+        transaction.commit().await?;
+        tracing::info!(
+            target: "outbox_runtime::external_calls",
+            id,
+            operator = note.operator,
+            action,
+            "an operator settled an external call"
+        );
+        self.service.signal_now(Signal::Parked).await;
+        Ok(report)
+    }
+
+    /// It can read many rows, so it runs before the call is locked.
+    async fn expected_shape(&self, id: i64) -> Result<Option<Shape>, Error> {
+        let answers = store_read!(self.service, SETTLING, earlier_answers(id))?;
+        Ok(Shape::of(&answers))
+    }
+
+    /// Checks the call, and settles it without a commit. Only these statements show which messages continue.
+    async fn plan_settlement(
+        &self,
+        connection: &mut dyn Session,
+        id: i64,
+        settlement: &Settlement,
+        shape: Option<Shape>,
+    ) -> Result<SettlementReport, OperationError> {
+        let answer = settlement.answer.as_deref();
+        let store = &*self.service.store;
+        let mut row = match store.lock_call(connection, id).await {
+            Err(sqlx::Error::RowNotFound) => {
+                return Err(OperationError::NotFound(format!(
+                    "unknown external call {id}; use an id from the list of unsettled calls"
+                )));
+            }
+            row => row.map_err(Error::database(SETTLING))?,
+        };
+        let answer_fits = match check(&row, settlement)? {
+            true => Some(true),
+            false => shape.as_ref().zip(answer).map(|(shape, answer)| {
+                serde_json::from_str(answer).is_ok_and(|answer| shape.fits(&answer))
+            }),
+        };
+        let mut messages = store
+            .wake_messages(connection, id, true)
+            .await
+            .map_err(Error::database(SETTLING))?;
+        if row.state == CallState::Settled {
+            // The statement may have waited for a handler with the former answer. The next one sees its commit.
+            messages = store
+                .wake_messages(connection, id, true)
+                .await
+                .map_err(Error::database(SETTLING))?;
+            if messages == 0 {
+                return Err(already_known(id));
+            }
+        }
+        let call = describe(row.clone());
+        (row.state, row.key) = match answer {
+            Some(_) => (CallState::Settled, row.key),
+            None => (CallState::NotSent, next_call_key(row.key)),
+        };
+        store
+            .update_call(connection, &row, answer)
+            .await
+            .map_err(Error::database(SETTLING))?;
+        Ok(SettlementReport {
+            call,
+            messages,
+            expected_shape: shape.map(|shape| shape.to_string()),
+            answer_fits,
+        })
+    }
+}
+
+impl Service {
     pub(super) async fn read_calls(
         &self,
         connection: &mut dyn Session,
@@ -301,118 +364,45 @@ impl Service {
         }
         Ok(calls)
     }
-
-    pub(super) async fn settle_call(
-        &self,
-        id: i64,
-        settlement: &Settlement,
-        mode: Mode,
-    ) -> Result<SettlementReport, ExternalCallsError> {
-        let shape = self.expected_shape(id).await?;
-        let mut transaction = self.begin_write().await?;
-        let (connection, store) = (transaction.connection(), &*self.store);
-        let report = self
-            .plan_settlement(connection, id, settlement, shape)
-            .await?;
-        let Mode::Apply(note) = mode else {
-            transaction.rollback().await?;
-            return Ok(report);
-        };
-        let (note, action) = (note.row(self.clock.new_id()), settlement.action());
-        store
-            .note_call(connection, id, action, note)
-            .await
-            .map_err(Error::database(SETTLING))?;
-        transaction.commit().await?;
-        tracing::info!(
-            target: "outbox_runtime::external_calls",
-            id,
-            operator = note.operator,
-            action,
-            "an operator settled an external call"
-        );
-        self.signal_now(Signal::Parked).await;
-        Ok(report)
-    }
-
-    /// It can read many rows, so it runs before the call is locked.
-    async fn expected_shape(&self, id: i64) -> Result<Option<Shape>, Error> {
-        let answers = store_read!(self, SETTLING, earlier_answers(id))?;
-        Ok(Shape::of(&answers))
-    }
-
-    /// Checks the call, and settles it without a commit. Only these statements show which messages continue.
-    async fn plan_settlement(
-        &self,
-        connection: &mut dyn Session,
-        id: i64,
-        settlement: &Settlement,
-        shape: Option<Shape>,
-    ) -> Result<SettlementReport, ExternalCallsError> {
-        let (answer, store) = (settlement.answer.as_deref(), &*self.store);
-        let mut row = match store.lock_call(connection, id).await {
-            Err(sqlx::Error::RowNotFound) => return Err(ExternalCallsError::NotFound(id)),
-            row => row.map_err(Error::database(SETTLING))?,
-        };
-        let answer_fits = match check(&row, settlement)? {
-            true => Some(true),
-            false => shape.as_ref().zip(answer).map(|(shape, answer)| {
-                serde_json::from_str(answer).is_ok_and(|answer| shape.fits(&answer))
-            }),
-        };
-        let mut messages = store
-            .wake_messages(connection, id, true)
-            .await
-            .map_err(Error::database(SETTLING))?;
-        if row.state == CallState::Settled {
-            // The statement may have waited for a handler with the former answer. The next one sees its commit.
-            messages = store
-                .wake_messages(connection, id, true)
-                .await
-                .map_err(Error::database(SETTLING))?;
-            if messages == 0 {
-                return Err(ExternalCallsError::AlreadyKnown(id));
-            }
-        }
-        let call = describe(row.clone());
-        (row.state, row.key) = match answer {
-            Some(_) => (CallState::Settled, row.key),
-            None => (CallState::NotSent, next_call_key(row.key)),
-        };
-        store
-            .update_call(connection, &row, answer)
-            .await
-            .map_err(Error::database(SETTLING))?;
-        Ok(SettlementReport {
-            call,
-            messages,
-            expected_shape: shape.map(|shape| shape.to_string()),
-            answer_fits,
-        })
-    }
 }
 
 /// Returns whether the type of the answer was checked.
-fn check(row: &CallRow, settlement: &Settlement) -> Result<bool, ExternalCallsError> {
+fn check(row: &CallRow, settlement: &Settlement) -> Result<bool, OperationError> {
     let (id, wait, answer) = (row.id, row.lease, settlement.answer.as_deref());
     match row.state {
-        _ if !wait.is_zero() => return Err(ExternalCallsError::InProgress { id, wait }),
+        _ if !wait.is_zero() => {
+            return Err(OperationError::Refused(format!(
+                "a request of external call {id} may be in progress; check again in {wait:?}"
+            )));
+        }
         CallState::Unknown => {}
         CallState::Settled if answer.is_some() => {}
-        _ => return Err(ExternalCallsError::AlreadyKnown(id)),
+        _ => return Err(already_known(id)),
     }
     let current = (row.key, row.attempts.unsigned_abs());
     if settlement.checked.is_some_and(|checked| checked != current) {
-        return Err(ExternalCallsError::Changed(id));
+        return Err(OperationError::Changed(format!(
+            "external call {id} has changed since it was listed; list it again, and check it at the provider"
+        )));
     }
     let mut calls = HandlerRegistration::all().filter_map(|handler| handler.after);
     match calls.find(|call| call.name == row.name).zip(answer) {
         Some((call, answer)) => {
-            (call.check_answer)(answer).map_err(ExternalCallsError::InvalidAnswer)?;
+            (call.check_answer)(answer).map_err(|error| {
+                OperationError::Invalid(format!(
+                    "invalid answer; use the type that the external call returns: {error}"
+                ))
+            })?;
             Ok(true)
         }
         None => Ok(false),
     }
+}
+
+fn already_known(id: i64) -> OperationError {
+    OperationError::Refused(format!(
+        "the result of external call {id} is already known; there is nothing to settle"
+    ))
 }
 
 fn describe(row: CallRow) -> UnsettledCall {

@@ -1,7 +1,7 @@
 use std::time::Duration;
 
 use super::note::Note;
-use crate::service::Service;
+use crate::operator::operations::Operations;
 use crate::store::{Backend, Error, Signal};
 use crate::unit_of_work::Outbox;
 
@@ -30,21 +30,23 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// A cancelled call has its whole effect or none, and can be repeated.
     pub async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error> {
-        self.inner.forget_consumer(consumer, note).await
+        self.operations().forget_consumer(consumer, note).await
     }
 }
 
-impl Service {
+impl Operations {
     async fn needs_reader(&self, name: &str) -> Result<bool, Error> {
-        let status = Box::pin(self.short_status()).await?;
+        let status = Box::pin(self.service.short_status()).await?;
         let mut readers = status.readers.iter();
         Ok(readers.any(|one| one.name() == name && status.needs_reader(one)))
     }
 
-    pub(crate) async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error> {
+    /// See [`Outbox::forget_consumer`].
+    pub async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error> {
         let is_needed = self.needs_reader(consumer).await?;
-        let mut writing = self.begin_write().await?;
-        let (connection, store) = (writing.connection(), &*self.store);
+        let mut writing = self.service.begin_write().await?;
+        let connection = writing.connection();
+        let store = &*self.service.store;
         let list = store.consumer_list(connection).await;
         let names = list.map_err(Error::database("ending a consumer"))?.names;
         let stored = names.stored(consumer);
@@ -65,7 +67,7 @@ impl Service {
                 .map_err(ending())?
             || was_reader;
         if ended {
-            let note = note.row(self.clock.new_id());
+            let note = note.row(self.service.clock.new_id());
             store
                 .add_note(connection, "forget_consumer", consumer, note)
                 .await
@@ -73,7 +75,7 @@ impl Service {
         }
         writing.commit().await?;
         if ended {
-            self.signal_now(Signal::Consumers).await;
+            self.service.signal_now(Signal::Consumers).await;
         }
         Ok(ended)
     }

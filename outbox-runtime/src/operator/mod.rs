@@ -1,13 +1,15 @@
 //! What operators see and do. `lib.rs` and `saga/mod.rs` export the public items.
 //!
-//! Each subject has a folder or a file. `inspect/` and `check/` only report; the others also make changes. That code is generic
-//! over the database. `operations.rs` puts it behind one trait, for the `outbox` command and other tools.
+//! Each subject has a folder or a file. `inspect/` and `check/` only report; the others also make changes. Each operation is a
+//! method of `Operations`, in the file of its subject, and fails with `OperationError`. `Outbox` and the handles such as
+//! `DeadLetters` only pass calls on to it.
 //!
-//! A change with a dry run is a function `change` that takes a `Mode`. `Mode::DryRun` returns the report of `plan`.
+//! A change with a dry run takes a `Mode`. `Mode::DryRun` only returns the report.
 //! `Mode::Apply` makes the change, and stores the operator's `Note`. `sagas/change.rs` is an example.
 
 pub(crate) mod check;
 pub mod dead_letters;
+mod error;
 pub mod external_calls;
 mod forget_consumer;
 pub mod incidents;

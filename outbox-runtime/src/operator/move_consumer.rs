@@ -8,9 +8,9 @@ use serde::Serialize;
 use time::OffsetDateTime;
 
 use super::mode::Mode;
-use super::pause::choices;
+use crate::operator::operations::{OperationError, Operations};
 use crate::saga::messages::TIMEOUT_EVENT;
-use crate::service::{Service, store_read, store_write};
+use crate::service::{store_read, store_write};
 use crate::store::{Backend, Error, MovedPart};
 use crate::unit_of_work::Outbox;
 
@@ -28,60 +28,6 @@ pub struct MoveReport {
     pub waiting: u64,
 }
 
-/// An error of [`Outbox::move_consumer`].
-#[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
-pub enum MoveError {
-    /// The old service has never had a consumer with this name.
-    #[error("the old service has no consumer with this name; {}", choices(.0))]
-    UnknownConsumer(
-        /// The names of its consumers.
-        Vec<String>,
-    ),
-    /// Both outboxes are the same, or one is a copy of the other.
-    #[error("both outboxes have the same consumer group; pass the outbox of the new service")]
-    SameService,
-    /// An instance has the consumer, or has handled a message during the move.
-    #[error("the consumer runs in `{0}`; stop the instances that have it, and move it again")]
-    Running(
-        /// The name of that service.
-        String,
-    ),
-    /// The new service would not know of the pause.
-    #[error("the consumer is paused; run `outbox consumers resume` before you move it")]
-    Paused,
-    /// The new service has other consumers, and acknowledges the events of this one.
-    #[error("the new service skips the consumer's events; call `Outbox::announce_handlers` there")]
-    NotAnnounced,
-    /// The consumer has work that only the old service can finish.
-    #[error(
-        "the consumer has {parked} parked message(s), {sagas} running saga(s) and {calls} unsettled call(s); let it \
-         finish them in the old service, and see `outbox messages list`, `outbox sagas list` and `outbox calls list`"
-    )]
-    #[non_exhaustive]
-    Unfinished {
-        /// Its parked messages, except those that the report would count as [`waiting`](MoveReport::waiting).
-        parked: u64,
-        /// Its running sagas.
-        sagas: u64,
-        /// Its external calls that are running, or whose result is unknown.
-        calls: u64,
-    },
-    /// The new service would read events for which the consumer has no keys, because retention has removed them, or
-    /// because the events are older than the consumer.
-    #[error(
-        "the old outbox has events up to {0} for which the consumer has no keys, so the new service would handle them; \
-         remove them with `outbox purge --older-than`"
-    )]
-    EventsWithoutKeys(
-        /// The time of the newest such event.
-        OffsetDateTime,
-    ),
-    /// A database failed, or its tables are too old.
-    #[error(transparent)]
-    Store(#[from] Error),
-}
-
 impl<DB: Backend> Outbox<DB> {
     /// Copies a consumer's keys to the outbox of the service that takes it over, so that it repeats no effect there.
     ///
@@ -94,7 +40,7 @@ impl<DB: Backend> Outbox<DB> {
     /// note is stored in `to` when the copy is complete.
     ///
     /// # Errors
-    /// [`MoveError`] if the move would repeat an effect or skip an event, or if a database fails.
+    /// [`OperationError`] if the move would repeat an effect or skip an event, or if a database fails.
     ///
     /// # Cancel safety
     /// A cancelled or failed call may have copied a part. Repeat it before the new service starts the consumer.
@@ -103,8 +49,10 @@ impl<DB: Backend> Outbox<DB> {
         consumer: &str,
         to: &Outbox<To>,
         mode: Mode,
-    ) -> Result<MoveReport, MoveError> {
-        self.inner.move_consumer(consumer, &to.inner, mode).await
+    ) -> Result<MoveReport, OperationError> {
+        self.operations()
+            .move_consumer(consumer, &to.operations(), mode)
+            .await
     }
 }
 
@@ -113,48 +61,54 @@ type Names = (String, String, Vec<String>);
 /// A move that nothing prevents, and when the consumer last handled a message.
 type Plan = (Names, MoveReport, Option<OffsetDateTime>);
 
-impl Service {
-    pub(super) async fn move_consumer(
+impl Operations {
+    /// See [`Outbox::move_consumer`].
+    pub async fn move_consumer(
         &self,
         consumer: &str,
         to: &Self,
         mode: Mode,
-    ) -> Result<MoveReport, MoveError> {
+    ) -> Result<MoveReport, OperationError> {
         let ((old, new, later), mut report, last_handled) = self.plan_move(consumer, to).await?;
         let Mode::Apply(note) = mode else {
             return Ok(report);
         };
-        store_write!(self, MOVING, begin_move(&old))?;
+        store_write!(self.service, MOVING, begin_move(&old))?;
         for part in MovedPart::ALL {
             let mut next = Some(String::new());
             while let Some(first) = next {
-                let mut rows = store_read!(self, MOVING, move_page((part, false), &old, &first))?;
+                let mut rows =
+                    store_read!(self.service, MOVING, move_page((part, false), &old, &first))?;
                 let json = Vec::from_iter(rows.iter().map(|(_, json)| json.as_str())).join(",");
                 let json = format!("[{json}]");
-                store_write!(to, MOVING, move_page((part, true), &new, &json))?;
+                store_write!(to.service, MOVING, move_page((part, true), &new, &json))?;
                 // The last row of a page is also the first one of the next.
                 next = rows.pop().map(|row| row.0).filter(|last| *last != first);
             }
         }
         if self.plan_move(consumer, to).await?.2 > last_handled {
-            return Err(MoveError::Running(self.name().to_owned()));
+            return Err(still_runs(self.service()));
         }
         for name in &later {
             // A list without a group is not read.
-            store_write!(to, MOVING, register_handlers(to.name(), &[], true))?;
-            store_write!(to, MOVING, record_name(&new, name))?;
+            store_write!(
+                to.service,
+                MOVING,
+                register_handlers(to.service.name(), &[], true)
+            )?;
+            store_write!(to.service, MOVING, record_name(&new, name))?;
         }
-        let note = note.row(to.clock.new_id());
-        store_write!(to, MOVING, add_note("move_consumer", &new, note))?;
+        let note = note.row(to.service.clock.new_id());
+        store_write!(to.service, MOVING, add_note("move_consumer", &new, note))?;
         report.dry_run = false;
         Ok(report)
     }
 
-    async fn plan_move(&self, consumer: &str, to: &Self) -> Result<Plan, MoveError> {
-        self.store.check_migrations().await?;
-        to.store.check_migrations().await?;
-        let ours = store_read!(self, MOVING, consumer_list())?;
-        let theirs = store_read!(to, MOVING, consumer_list())?;
+    async fn plan_move(&self, consumer: &str, to: &Self) -> Result<Plan, OperationError> {
+        self.service.store.check_migrations().await?;
+        to.service.store.check_migrations().await?;
+        let ours = store_read!(self.service, MOVING, consumer_list())?;
+        let theirs = store_read!(to.service, MOVING, consumer_list())?;
         let old = ours.names.stored(consumer);
         let mut later = ours.names.later(old);
         let mut names = later.iter().rev().map(|name| theirs.names.stored(name));
@@ -163,35 +117,48 @@ impl Service {
         if !ours.knows(old) {
             let all = ours.handlers.iter().map(|one| &one.key.consumer);
             let all = BTreeSet::from_iter(all.map(|name| ours.names.shown(name).to_owned()));
-            return Err(MoveError::UnknownConsumer(Vec::from_iter(all)));
+            return Err(OperationError::UnknownConsumer {
+                consumer: consumer.to_owned(),
+                known: Vec::from_iter(all),
+            });
         } else if ours.group == theirs.group {
-            return Err(MoveError::SameService);
+            return Err(OperationError::Invalid(
+                "both outboxes have the same consumer group; pass the outbox of the new service"
+                    .to_owned(),
+            ));
         } else if ours.pause_of(old).is_some() {
-            return Err(MoveError::Paused);
+            return Err(OperationError::Refused(
+                "the consumer is paused; run `outbox consumers resume` before you move it"
+                    .to_owned(),
+            ));
         } else if !theirs.handlers.is_empty() && !theirs.current().any(|h| h.key.consumer == new) {
-            return Err(MoveError::NotAnnounced);
+            let text = "the new service skips the consumer's events; call `Outbox::announce_handlers` there";
+            return Err(OperationError::Refused(text.to_owned()));
         } else if new != old && theirs.has(&new, TIMEOUT_EVENT) {
             // The keys of a saga contain its stored name.
-            let (consumer, other) = (new, old.to_owned());
+            let consumer = new;
+            let other = old.to_owned();
             return Err(Error::ConsumerNameInUse { consumer, other }.into());
         }
         for (service, list, name) in [(self, &ours, old), (to, &theirs, new.as_str())] {
             if (list.handlers.iter()).any(|one| one.is_running && one.key.consumer == name) {
-                return Err(MoveError::Running(service.name().to_owned()));
+                return Err(still_runs(service.service()));
             }
         }
         let added = (ours.added_at(old), theirs.added_at(&new));
-        let state = store_read!(self, MOVING, move_state(old, added))?;
+        let state = store_read!(self.service, MOVING, move_state(old, added))?;
         let ((keys, waiting), unfinished, last_handled, without_key) = state;
         if unfinished != (0, 0, 0) {
             let [parked, sagas, calls] = <[i64; 3]>::from(unfinished).map(i64::unsigned_abs);
-            return Err(MoveError::Unfinished {
-                parked,
-                sagas,
-                calls,
-            });
+            return Err(OperationError::Refused(format!(
+                "the consumer has {parked} parked message(s), {sagas} running saga(s) and {calls} unsettled call(s); let it \
+                 finish them in the old service, and see `outbox messages list`, `outbox sagas list` and `outbox calls list`"
+            )));
         } else if let Some(newest) = without_key {
-            return Err(MoveError::EventsWithoutKeys(newest));
+            return Err(OperationError::Refused(format!(
+                "the old outbox has events up to {newest} for which the consumer has no keys, so the new service would handle \
+                 them; remove them with `outbox purge --older-than`"
+            )));
         }
         let report = MoveReport {
             dry_run: true,
@@ -201,4 +168,10 @@ impl Service {
         later.retain(|_| !theirs.knows(&new));
         Ok(((old.to_owned(), new, later), report, last_handled))
     }
+}
+
+fn still_runs(service: &str) -> OperationError {
+    OperationError::Refused(format!(
+        "the consumer runs in `{service}`; stop the instances that have it, and move it again"
+    ))
 }

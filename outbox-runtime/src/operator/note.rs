@@ -1,6 +1,7 @@
 use uuid::Uuid;
 
 use super::inspect::text::hide_passwords;
+use crate::operator::operations::OperationError;
 use crate::store::NoteRow;
 
 /// Maximum length of the operator's name, in bytes.
@@ -18,7 +19,7 @@ const REASON_BYTES: usize = 2_000;
 /// let note = Note::new("ada", "the card service is back, see incident 4711")?;
 /// assert_eq!(note.operator(), "ada");
 /// assert!(Note::new("ada", "  ").is_err());
-/// # Ok::<(), outbox_runtime::dead_letters::NoteError>(())
+/// # Ok::<(), outbox_runtime::operations::OperationError>(())
 /// ```
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Note {
@@ -27,42 +28,14 @@ pub struct Note {
     run: Option<Uuid>,
 }
 
-/// An invalid [`Note`].
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
-pub enum NoteError {
-    /// A text is empty.
-    #[error("{what} of the note must not be empty")]
-    Empty {
-        /// `the operator` or `the reason`.
-        what: &'static str,
-    },
-    /// A text is too long.
-    #[error("{what} of the note must have at most {most} bytes, got {bytes}")]
-    TooLong {
-        /// `the operator` or `the reason`.
-        what: &'static str,
-        /// The length of the text.
-        bytes: usize,
-        /// The maximum length.
-        most: usize,
-    },
-    /// A text has a control character or a line break.
-    #[error("{what} of the note must not contain control characters or line breaks")]
-    Control {
-        /// `the operator` or `the reason`.
-        what: &'static str,
-    },
-}
-
 impl Note {
     /// Creates a note. Spaces at the start and the end of both texts are removed, and passwords are
     /// [hidden](hide_passwords).
     ///
     /// # Errors
-    /// [`NoteError`] if `operator` does not have 1 to 200 bytes, if `reason` does not have 1 to 2,000 bytes, or if one
+    /// [`OperationError`] if `operator` does not have 1 to 200 bytes, if `reason` does not have 1 to 2,000 bytes, or if one
     /// of them contains a control character or a line break.
-    pub fn new(operator: &str, reason: &str) -> Result<Self, NoteError> {
+    pub fn new(operator: &str, reason: &str) -> Result<Self, OperationError> {
         Ok(Self {
             operator: check("the operator", operator, OPERATOR_BYTES)?,
             reason: check("the reason", reason, REASON_BYTES)?,
@@ -100,17 +73,22 @@ impl Note {
     }
 }
 
-fn check(what: &'static str, text: &str, most: usize) -> Result<String, NoteError> {
+fn check(what: &'static str, text: &str, most: usize) -> Result<String, OperationError> {
     let hidden = hide_passwords(text.trim());
     let text = &*hidden;
     // `char::is_control` does not include Unicode's line and paragraph separators.
     let breaks_the_line = |c: char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}');
-    match text.len() {
-        0 => Err(NoteError::Empty { what }),
-        _ if text.chars().any(breaks_the_line) => Err(NoteError::Control { what }),
-        bytes if bytes > most => Err(NoteError::TooLong { what, bytes, most }),
-        _ => Ok(text.to_owned()),
-    }
+    let problem = match text.len() {
+        0 => "must not be empty".to_owned(),
+        _ if text.chars().any(breaks_the_line) => {
+            "must not contain control characters or line breaks".to_owned()
+        }
+        bytes if bytes > most => format!("must have at most {most} bytes, got {bytes}"),
+        _ => return Ok(text.to_owned()),
+    };
+    Err(OperationError::Invalid(format!(
+        "{what} of the note {problem}"
+    )))
 }
 
 #[cfg(test)]

@@ -9,8 +9,8 @@ use tokio::time::{Instant, timeout};
 use super::inspect::{Pause, Status};
 use super::mode::Mode;
 use super::note::Note;
+use crate::operator::operations::{OperationError, Operations};
 use crate::saga::messages::TIMEOUT_EVENT;
-use crate::service::Service;
 use crate::store::{Backend, ConsumerList, Error, Session, Signal, SqlResult};
 use crate::unit_of_work::Outbox;
 
@@ -43,38 +43,6 @@ pub struct PauseReport {
     pub warnings: Vec<String>,
 }
 
-/// An error of [`Outbox::pause_consumer`] and [`Outbox::resume_consumer`].
-#[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
-pub enum PauseError {
-    /// No program has registered a consumer with this name.
-    #[error("unknown consumer `{consumer}`; {}", choices(.known))]
-    UnknownConsumer {
-        /// The given name.
-        consumer: String,
-        /// The consumers that get messages or are paused.
-        known: Vec<String>,
-    },
-    /// The consumer gets no messages, so there is nothing to pause.
-    #[error(
-        "the consumer `{consumer}` has ended and gets no messages; see `outbox consumers list`"
-    )]
-    Ended {
-        /// Its name.
-        consumer: String,
-    },
-    /// The database failed, or its tables are too old.
-    #[error(transparent)]
-    Store(#[from] Error),
-}
-
-pub(super) fn choices(known: &[String]) -> String {
-    match known {
-        [] => "no consumer has started on this database".to_owned(),
-        _ => format!("use one of {}", known.join(", ")),
-    }
-}
-
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Action {
     Pause,
@@ -90,7 +58,7 @@ impl<DB: Backend> Outbox<DB> {
     /// left: check [`Pause::is_confirmed`] in the report. Another call keeps the pause and its note, and waits again.
     ///
     /// # Errors
-    /// [`PauseError`] if the consumer is unknown or has ended, or if the database fails.
+    /// [`OperationError`] if the consumer is unknown or has ended, or if the database fails.
     ///
     /// # Cancel safety
     /// A cancelled call has stored the pause and its note, or nothing. It can be repeated.
@@ -98,8 +66,8 @@ impl<DB: Backend> Outbox<DB> {
         &self,
         consumer: &str,
         mode: Mode,
-    ) -> Result<PauseReport, PauseError> {
-        self.inner.change_pause(consumer, Action::Pause, mode).await
+    ) -> Result<PauseReport, OperationError> {
+        self.operations().pause_consumer(consumer, mode).await
     }
 
     /// Ends the pause of a consumer. It handles the waiting messages of each aggregate in order, before newer ones.
@@ -107,7 +75,7 @@ impl<DB: Backend> Outbox<DB> {
     /// The paused time does not count for [`RetryPolicy::max_age`](crate::retry::RetryPolicy::max_age).
     ///
     /// # Errors
-    /// [`PauseError`] if the consumer is unknown, or if the database fails.
+    /// [`OperationError`] if the consumer is unknown, or if the database fails.
     ///
     /// # Cancel safety
     /// A cancelled call has its whole effect or none, and can be repeated.
@@ -115,23 +83,39 @@ impl<DB: Backend> Outbox<DB> {
         &self,
         consumer: &str,
         mode: Mode,
-    ) -> Result<PauseReport, PauseError> {
-        self.inner
-            .change_pause(consumer, Action::Resume, mode)
-            .await
+    ) -> Result<PauseReport, OperationError> {
+        self.operations().resume_consumer(consumer, mode).await
     }
 }
 
-impl Service {
+impl Operations {
+    /// See [`Outbox::pause_consumer`].
+    pub async fn pause_consumer(
+        &self,
+        consumer: &str,
+        mode: Mode,
+    ) -> Result<PauseReport, OperationError> {
+        self.change_pause(consumer, Action::Pause, mode).await
+    }
+
+    /// See [`Outbox::resume_consumer`].
+    pub async fn resume_consumer(
+        &self,
+        consumer: &str,
+        mode: Mode,
+    ) -> Result<PauseReport, OperationError> {
+        self.change_pause(consumer, Action::Resume, mode).await
+    }
+
     async fn change_pause(
         &self,
         consumer: &str,
         action: Action,
         mode: Mode,
-    ) -> Result<PauseReport, PauseError> {
-        let store = &*self.store;
+    ) -> Result<PauseReport, OperationError> {
+        let store = &*self.service.store;
         let Mode::Apply(note) = mode else {
-            let mut connection = self.connection().await?;
+            let mut connection = self.service.connection().await?;
             let list = store.consumer_list(&mut *connection).await;
             let list = list.map_err(Error::database(READING))?;
             let changed = is_change(&list, consumer, action)?;
@@ -143,11 +127,11 @@ impl Service {
             });
         };
         let changed = self.store_pause(consumer, action, &note).await?;
-        let mut changes = self.signals.subscribe(Signal::Consumers);
-        self.signal_now(Signal::Consumers).await;
+        let mut changes = self.service.signals.subscribe(Signal::Consumers);
+        self.service.signal_now(Signal::Consumers).await;
         let deadline = Instant::now() + MAX_WAIT;
         loop {
-            let mut connection = self.connection().await?;
+            let mut connection = self.service.connection().await?;
             let report = self.pause_report(&mut *connection, consumer, action).await;
             drop(connection);
             let report = report.map_err(Error::database(CHECKING))?;
@@ -168,9 +152,10 @@ impl Service {
         consumer: &str,
         action: Action,
         note: &Note,
-    ) -> Result<bool, PauseError> {
-        let mut transaction = self.begin_write().await?;
-        let (connection, store) = (transaction.connection(), &*self.store);
+    ) -> Result<bool, OperationError> {
+        let mut transaction = self.service.begin_write().await?;
+        let connection = transaction.connection();
+        let store = &*self.service.store;
         let locked = store.change_list(connection).await;
         locked.map_err(Error::database(CHANGING))?;
         let list = store.consumer_list(connection).await;
@@ -180,7 +165,10 @@ impl Service {
             transaction.rollback().await?;
             return checked;
         }
-        let (stored, note) = (list.names.stored(consumer), note.row(self.clock.new_id()));
+        let (stored, note) = (
+            list.names.stored(consumer),
+            note.row(self.service.clock.new_id()),
+        );
         let (name, changed) = match list.pause_of(stored) {
             None => {
                 let added = store.add_pause(connection, stored, note).await;
@@ -204,7 +192,7 @@ impl Service {
         consumer: &str,
         action: Action,
     ) -> SqlResult<PauseReport> {
-        let store = &*self.store;
+        let store = &*self.service.store;
         let list = store.consumer_list(connection).await?;
         let stored = list.names.stored(consumer);
         let row = list.pause_of(stored);
@@ -249,7 +237,7 @@ impl Service {
 }
 
 /// Whether the action changes the consumer, which can have any of its names.
-fn is_change(list: &ConsumerList, consumer: &str, action: Action) -> Result<bool, PauseError> {
+fn is_change(list: &ConsumerList, consumer: &str, action: Action) -> Result<bool, OperationError> {
     let stored = list.names.stored(consumer);
     if list.pause_of(stored).is_some() {
         return Ok(action == Action::Resume);
@@ -258,14 +246,15 @@ fn is_change(list: &ConsumerList, consumer: &str, action: Action) -> Result<bool
         let current = list.current().map(|one| &one.key.consumer);
         let all = current.chain(list.pauses.iter().map(|one| &one.consumer));
         let known: BTreeSet<_> = all.map(|name| list.names.shown(name)).collect();
-        return Err(PauseError::UnknownConsumer {
+        return Err(OperationError::UnknownConsumer {
             consumer: consumer.to_owned(),
             known: known.into_iter().map(str::to_owned).collect(),
         });
     }
     if action == Action::Pause && !has_handlers(list, stored) {
-        let consumer = consumer.to_owned();
-        return Err(PauseError::Ended { consumer });
+        return Err(OperationError::Refused(format!(
+            "the consumer `{consumer}` has ended and gets no messages; see `outbox consumers list`"
+        )));
     }
     Ok(action == Action::Pause)
 }

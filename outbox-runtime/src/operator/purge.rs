@@ -8,25 +8,38 @@ use uuid::Uuid;
 use super::dead_letters::MAX_COUNT;
 use super::mode::Mode;
 use super::note::Note;
-use crate::error::options_error::OptionsError;
-use crate::retention::{CleanerPart, Removed};
+use crate::operator::operations::{OperationError, Operations};
+use crate::retention::{CleanerPart, Removed, Retention};
 use crate::service::{store_read, store_write};
 use crate::store::{Error, NoteRow};
 
-/// An error of [`Operations::purge`](crate::operations::Operations::purge).
-#[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
-pub enum PurgeError {
-    /// An option of the retention is out of range.
-    #[error(transparent)]
-    Options(#[from] OptionsError),
-    /// The database failed, or an incident protects the outbox. Earlier steps stay committed.
-    #[error(transparent)]
-    Store(#[from] Error),
+impl Operations {
+    /// Like [`Cleaner::clean_once`](crate::retention::Cleaner::clean_once), with a note for the audit. `progress` gets
+    /// the rows of each step. The note is written first. If the disk is too full for it, it is written last.
+    ///
+    /// A dry run is an estimate from the oldest 10,000 finished rows of each table. It also counts old rows that stay
+    /// because others need them, or because of [`at_least`](crate::retention::Keep::at_least).
+    pub async fn purge(
+        &self,
+        mut retention: Retention,
+        mode: Mode,
+        progress: &mut (dyn FnMut(u64) + Send),
+    ) -> Result<Removed, OperationError> {
+        retention.check()?;
+        // A purge removes only what its dry run counts.
+        retention.keeps_contents = true;
+        let cleaner = CleanerPart::new(self.service.clone(), retention);
+        Ok(cleaner.change(mode, progress).await?)
+    }
+
+    /// The longest retention that the apps of the service have declared. `None` if all have the default.
+    pub async fn stored_retention(&self) -> Result<Option<Retention>, Error> {
+        self.service.stored_retention().await
+    }
 }
 
 impl CleanerPart {
-    pub(super) async fn change(
+    async fn change(
         &self,
         mode: Mode,
         progress: &mut (dyn FnMut(u64) + Send),

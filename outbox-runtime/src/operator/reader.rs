@@ -2,19 +2,16 @@ use std::collections::HashSet;
 use std::fmt::Debug;
 
 use sqlx::error::BoxDynError;
-use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::dead_letters::{Page, ParkedFilter, ParkedState};
 use super::inspect::{EventSearch, FoundEvents};
 use super::sagas::SagaDetails;
-use crate::domain::{Message, MessageId, Shard, Tenants};
+use crate::domain::{Message, Shard, Tenants};
 use crate::service::{Service, store_read};
 #[cfg(feature = "contracts")]
 use crate::store::inspect::payloads::StoredPayload;
 use crate::store::{
-    BrokerKind, CallRow, ConsumerList, Error, FlowEvent, JobRef, JobRow, KeyOwner, LogContent,
-    LogRequest, MessageNote, Probe, Receipt, RunningMessage, ShardSet, Subscription,
+    BrokerKind, ConsumerList, Error, KeyOwner, LogContent, LogRequest, Probe, ShardSet,
 };
 
 const READING_INBOX: &str = "reading the consumer's inbox";
@@ -45,58 +42,7 @@ macro_rules! read {
 }
 
 /// The reads with which trace, reconcile and republish compare several services.
-///
-/// Most methods are those of the store with the same name.
 impl Service {
-    pub(super) async fn correlated_events(&self, id: &str) -> Result<Vec<FlowEvent>> {
-        read!(self, correlated_events(id))
-    }
-
-    /// See [`Operations::shown_name`](super::operations::Operations::shown_name). `name` is that of the tool.
-    pub(super) async fn shown_name(&self, name: &str) -> String {
-        let stored: Result<_> = match name {
-            "default" => async { read!(self, stored_service_names()) }.await,
-            _ => Ok(Vec::new()),
-        };
-        // The next read reports a failure.
-        let first = stored.unwrap_or_default().into_iter().next();
-        first.unwrap_or_else(|| name.to_owned())
-    }
-
-    pub(super) async fn processes_with_parked(&self, ids: &[String]) -> Result<Vec<String>> {
-        read!(self, processes_with_parked(ids))
-    }
-
-    pub(super) async fn branch_events(
-        &self,
-        correlation_id: &str,
-        aggregate_id: Option<&str>,
-        causes: &[MessageId],
-        ids: &[MessageId],
-    ) -> Result<Vec<FlowEvent>> {
-        read!(
-            self,
-            branch_events(correlation_id, aggregate_id, causes, ids)
-        )
-    }
-
-    pub(super) async fn events_in_range(
-        &self,
-        positions: (i64, i64),
-        since: OffsetDateTime,
-        before: Option<OffsetDateTime>,
-    ) -> Result<Vec<FlowEvent>> {
-        read!(self, events_in_range(positions, since, before))
-    }
-
-    pub(super) async fn ids_in_range(
-        &self,
-        since: OffsetDateTime,
-        before: Option<OffsetDateTime>,
-    ) -> Result<(i64, i64)> {
-        read!(self, ids_in_range(since, before))
-    }
-
     pub(super) async fn published_positions(&self) -> Result<Vec<(Shard, i64)>> {
         let shards = read!(self, list_shards())?.into_iter();
         Ok(shards
@@ -115,22 +61,6 @@ impl Service {
             }
         }
         Ok(positions)
-    }
-
-    pub(super) async fn subscriptions(&self) -> Result<Vec<Subscription>> {
-        read!(self, subscriptions())
-    }
-
-    pub(super) async fn receipts(&self, ids: &[Uuid]) -> Result<Vec<Receipt>> {
-        read!(self, receipts(ids))
-    }
-
-    pub(super) async fn cancelled_jobs(&self, ids: &[Uuid]) -> Result<Vec<(String, Uuid)>> {
-        read!(self, cancelled_jobs(ids))
-    }
-
-    pub(super) async fn calls_of_messages(&self, ids: &[Uuid]) -> Result<Vec<CallRow>> {
-        read!(self, calls_of_messages(ids))
     }
 
     pub(super) async fn key_owner(&self, consumer: &str, key: String) -> Result<Option<KeyOwner>> {
@@ -163,34 +93,8 @@ impl Service {
         })
     }
 
-    /// Lists the parked messages of a filter, in all states.
-    pub(super) async fn parked(&self, filter: ParkedFilter, limit: u32) -> Result<Page> {
-        let filter = filter.states(ParkedState::ALL);
-        Ok(self.list_messages(&filter, None, limit).await?)
-    }
-
     pub(super) async fn search_events(&self, search: EventSearch<'_>) -> Result<FoundEvents> {
         Ok(search.run(self).await?)
-    }
-
-    pub(super) async fn event_rows(&self, scheduled: bool, ids: &[i64]) -> Result<Vec<FlowEvent>> {
-        read!(self, event_rows(scheduled, ids))
-    }
-
-    pub(super) async fn running_messages(&self) -> Result<Vec<RunningMessage>> {
-        read!(self, running_messages())
-    }
-
-    pub(super) async fn job_facts(
-        &self,
-        list: &ConsumerList,
-        jobs: &[JobRef<'_>],
-    ) -> Result<Vec<JobRow>> {
-        read!(self, job_facts(list, jobs))
-    }
-
-    pub(super) async fn notes_of_messages(&self, ids: &[Uuid]) -> Result<Vec<MessageNote>> {
-        read!(self, notes_of_messages(ids))
     }
 
     pub(super) async fn tenancy(&self) -> Result<Option<Tenants>> {
@@ -221,12 +125,16 @@ impl Service {
     /// Whether messages of the consumer wait for a missing number of their stream.
     #[cfg(feature = "sequences")]
     pub(super) async fn waits_for_gap(&self, consumer: &str) -> Result<bool, Error> {
-        use super::sequences::{SequencesError, StreamFilter};
-        let filter = StreamFilter::new().consumer(consumer).waiting();
-        match self.list_sequences(&filter, 1).await {
-            Err(SequencesError::Store(error)) => Err(error),
-            streams => Ok(streams.is_ok_and(|streams| !streams.is_empty())),
-        }
+        let list = store_read!(self, READING_INBOX, consumer_list())?;
+        let request = crate::store::StreamRequest {
+            consumer: Some(list.names.stored(consumer)),
+            stream: None,
+            only_waiting: true,
+            after: None,
+            most: 1,
+            most_parked: 1,
+        };
+        Ok(!store_read!(self, READING_INBOX, list_streams(request))?.is_empty())
     }
 
     #[cfg(not(feature = "sequences"))]

@@ -7,8 +7,8 @@ use serde::Serialize;
 use time::OffsetDateTime;
 
 use super::mode::Mode;
-use super::tenants::NO_TENANTS;
-use crate::service::{Service, store_read};
+use crate::operator::operations::{OperationError, Operations};
+use crate::service::store_read;
 use crate::store::{Advance, Backend, Error, OVERDUE_AFTER, RecurringRow, Signal, time_of_millis};
 use crate::unit_of_work::Outbox;
 
@@ -70,67 +70,27 @@ impl ScheduleState {
     }
 }
 
-/// Why a tick was not raised, or a schedule was not ended.
-#[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
-pub enum ScheduleError {
-    /// No schedule has this name.
-    #[error("unknown schedule {name:?}; see `outbox schedules list`")]
-    #[non_exhaustive]
-    NotFound {
-        /// The requested name.
-        name: String,
-    },
-    /// A planned tick is due, and must come first.
-    #[error(
-        "a tick of the schedule {name:?} is already due; wait for it, or start an instance that has the schedule and the \
-         feature `recurring`"
-    )]
-    #[non_exhaustive]
-    AlreadyDue {
-        /// The schedule's name.
-        name: String,
-    },
-    /// The database failed.
-    #[error(transparent)]
-    Store(#[from] Error),
-    /// A running instance declares the schedule, and would store it again.
-    #[error(
-        "can't end the schedule {name:?}, because an instance declares it; remove its `App::recurring`, and try again \
-         30 seconds after the last such instance has stopped"
-    )]
-    #[non_exhaustive]
-    StillDeclared {
-        /// The schedule's name.
-        name: String,
-    },
-    /// No app of the service has declared [tenants](crate::Tenants).
-    #[error("{NO_TENANTS}")]
-    NoTenants,
-}
-
 impl<DB: Backend> Outbox<DB> {
     /// Raises a tick now, in addition to the planned ones. Returns the schedule with that tick as its last one.
     ///
     /// # Errors
-    /// [`ScheduleError`] if the schedule does not exist, a planned tick is due, or the database fails.
+    /// [`OperationError`] if the schedule does not exist, a planned tick is due, or the database fails.
     ///
     /// # Cancel safety
     /// A cancelled call has its whole effect or none. The schedule's last tick shows which.
-    pub async fn raise_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError> {
-        self.inner.raise_schedule(name, mode).await
+    pub async fn raise_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, OperationError> {
+        self.operations().raise_schedule(name, mode).await
     }
 }
 
-impl Service {
-    pub(super) async fn list_schedules(
-        &self,
-        from: &str,
-        limit: u32,
-    ) -> Result<Vec<Schedule>, Error> {
+impl Operations {
+    /// Lists up to `limit` schedules, 1 to 1,000, in the order of their names, beginning with `from`.
+    pub async fn list_schedules(&self, from: &str, limit: u32) -> Result<Vec<Schedule>, Error> {
         Error::check_range("limit", limit.into(), MAX_LIMIT.into())?;
-        let (mut connection, store) = (self.connection().await?, &*self.store);
-        let (connection, from) = (&mut *connection, from.replace('\0', ""));
+        let mut connection = self.service.connection().await?;
+        let store = &*self.service.store;
+        let connection = &mut *connection;
+        let from = from.replace('\0', "");
         let read = async {
             let now = store.current_time(connection).await?;
             let rows = store.list_recurring(connection, &from, limit).await?;
@@ -140,30 +100,28 @@ impl Service {
         read.await.map_err(Error::database(READING))
     }
 
-    async fn find_schedule(&self, name: &str) -> Result<Schedule, ScheduleError> {
+    async fn find_schedule(&self, name: &str) -> Result<Schedule, OperationError> {
         let first = self.list_schedules(name, 1).await?.pop();
         first
             .filter(|schedule| schedule.name == name)
             .ok_or_else(|| not_found(name))
     }
 
-    pub(super) async fn raise_schedule(
-        &self,
-        name: &str,
-        mode: Mode,
-    ) -> Result<Schedule, ScheduleError> {
+    /// See [`Outbox::raise_schedule`].
+    pub async fn raise_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, OperationError> {
         let failed = |error| Error::database(RAISING)(error);
         let listed = self.find_schedule(name).await?;
         let Mode::Apply(note) = mode else {
-            let now = store_read!(self, RAISING, current_time())?;
+            let now = store_read!(self.service, RAISING, current_time())?;
             return self.with_extra_tick(listed, now);
         };
-        let mut transaction = self.begin_write().await?;
-        let (connection, store) = (transaction.connection(), &*self.store);
+        let mut transaction = self.service.begin_write().await?;
+        let connection = transaction.connection();
+        let store = &*self.service.store;
         let row = store.lock_recurring(connection, name).await;
         let row = row.map_err(failed)?.ok_or_else(|| not_found(name))?;
         let now = store.current_time(connection).await.map_err(failed)?;
-        let note = note.row(self.clock.new_id());
+        let note = note.row(self.service.clock.new_id());
         // The same request has reached two instances at once.
         if !store
             .audit_subjects(connection, note.run, 1)
@@ -179,7 +137,7 @@ impl Service {
         advance
             .ticks
             .extend(schedule.last_at.map(OffsetDateTime::unix_timestamp));
-        let ahead = self.test_time.calendar_offset();
+        let ahead = self.service.test_time.calendar_offset();
         store
             .raise_ticks(connection, &[advance], ahead)
             .await
@@ -189,7 +147,7 @@ impl Service {
             .await
             .map_err(failed)?;
         transaction.commit().await?;
-        self.signal_now(Signal::Events).await;
+        self.service.signal_now(Signal::Events).await;
         Ok(schedule)
     }
 
@@ -198,17 +156,19 @@ impl Service {
         &self,
         schedule: Schedule,
         now: OffsetDateTime,
-    ) -> Result<Schedule, ScheduleError> {
+    ) -> Result<Schedule, OperationError> {
         let now = now
-            .saturating_add(self.test_time.calendar_offset())
+            .saturating_add(self.service.test_time.calendar_offset())
             .unix_timestamp();
         let second = schedule
             .last_at
             .map_or(now, |last| now.max(last.unix_timestamp() + 1));
         if second >= schedule.next_at.unix_timestamp() {
-            return Err(ScheduleError::AlreadyDue {
-                name: schedule.name,
-            });
+            return Err(OperationError::Refused(format!(
+                "a tick of the schedule {:?} is already due; wait for it, or start an instance that has the schedule and the \
+                 feature `recurring`",
+                schedule.name
+            )));
         }
         Ok(Schedule {
             last_at: Some(time_of_millis(second * 1_000)),
@@ -221,7 +181,8 @@ impl Service {
             ScheduleState::Invalid
         } else if row.declared_until.is_some_and(|end| end <= now) {
             ScheduleState::Stopped
-        } else if now.saturating_add(self.test_time.calendar_offset()) - row.next_at > OVERDUE_AFTER
+        } else if now.saturating_add(self.service.test_time.calendar_offset()) - row.next_at
+            > OVERDUE_AFTER
         {
             ScheduleState::Overdue
         } else {
@@ -241,8 +202,8 @@ impl Service {
     }
 }
 
-fn not_found(name: &str) -> ScheduleError {
-    ScheduleError::NotFound {
-        name: name.to_owned(),
-    }
+fn not_found(name: &str) -> OperationError {
+    OperationError::NotFound(format!(
+        "unknown schedule {name:?}; see `outbox schedules list`"
+    ))
 }

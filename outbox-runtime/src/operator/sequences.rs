@@ -5,7 +5,7 @@
 //! use outbox_runtime::dead_letters::Note;
 //! use outbox_runtime::operations::{Mode, Operations};
 //!
-//! async fn pass_entry(outbox: &dyn Operations) -> Result<(), Box<dyn std::error::Error>> {
+//! async fn pass_entry(outbox: &Operations) -> Result<(), Box<dyn std::error::Error>> {
 //!     let mode = Mode::Apply(Note::new("ada", "entry 3 was booked by hand")?);
 //!     let change = outbox.set_sequence("ledger.book", "account-7", 3, mode).await?;
 //!     println!("{} message(s) continue", change.next);
@@ -18,7 +18,8 @@ use time::OffsetDateTime;
 
 use super::mode::Mode;
 use super::note::Note;
-use crate::service::{Service, store_read};
+use crate::operator::operations::{OperationError, Operations};
+use crate::service::store_read;
 use crate::store::{ConsumerNames, Error, NoteRow, Signal, StreamKey, StreamRequest};
 
 /// Maximum number of streams in a list, and of the parked messages that are counted for each.
@@ -76,29 +77,6 @@ pub struct StreamChange {
     pub later: u64,
 }
 
-/// An error when listing or moving streams.
-#[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
-pub enum SequencesError {
-    /// The limit is out of range.
-    #[error("`limit` must be between 1 and {MAX_LIMIT}, got {0}")]
-    Limit(u32),
-    /// The consumer has received no message of the stream.
-    #[error(
-        "unknown stream {stream:?} of the consumer {consumer:?}; copy both from `outbox sequences list`, where values \
-         are percent-encoded"
-    )]
-    NotFound {
-        /// The consumer's name.
-        consumer: String,
-        /// The stream.
-        stream: String,
-    },
-    /// The database failed.
-    #[error(transparent)]
-    Store(#[from] Error),
-}
-
 impl StreamFilter {
     /// Selects all streams.
     pub fn new() -> Self {
@@ -130,15 +108,14 @@ impl StreamFilter {
     }
 }
 
-impl Service {
-    pub(crate) async fn list_sequences(
+impl Operations {
+    /// Lists up to `limit` streams of handlers with `sequence`, 1 to 1,000, by consumer and name.
+    pub async fn list_sequences(
         &self,
         filter: &StreamFilter,
         limit: u32,
-    ) -> Result<Vec<StreamSummary>, SequencesError> {
-        if !(1..=MAX_LIMIT).contains(&limit) {
-            return Err(SequencesError::Limit(limit));
-        }
+    ) -> Result<Vec<StreamSummary>, OperationError> {
+        Error::check_range("limit", limit.into(), MAX_LIMIT.into())?;
         let names = self.consumer_names().await?;
         let request = StreamRequest {
             consumer: filter.consumer.as_deref().map(|name| names.stored(name)),
@@ -151,7 +128,7 @@ impl Service {
             most: limit,
             most_parked: MAX_LIMIT,
         };
-        let rows = store_read!(self, READING, list_streams(request))?;
+        let rows = store_read!(self.service, READING, list_streams(request))?;
         let streams =
             rows.into_iter()
                 .map(
@@ -167,20 +144,25 @@ impl Service {
         Ok(streams.collect())
     }
 
-    pub(super) async fn set_sequence(
+    /// Sets the last number of a stream, and wakes the messages that are then no longer early. It waits for a running
+    /// handler of the stream, and fails if the stream is unknown. A cancelled call has its whole effect or none.
+    ///
+    /// Messages up to `number` are late afterwards. The next message can come from any aggregate.
+    pub async fn set_sequence(
         &self,
         consumer: &str,
         stream: &str,
         number: i64,
         mode: Mode,
-    ) -> Result<StreamChange, SequencesError> {
-        let (service, store) = (self, &*self.store);
+    ) -> Result<StreamChange, OperationError> {
+        let service = &self.service;
+        let store = &*self.service.store;
         let filter = StreamFilter::new().consumer(consumer).stream(stream);
         let Some(found) = self.list_sequences(&filter, 1).await?.pop() else {
-            return Err(SequencesError::NotFound {
-                consumer: consumer.to_owned(),
-                stream: stream.to_owned(),
-            });
+            return Err(OperationError::NotFound(format!(
+                "unknown stream {stream:?} of the consumer {consumer:?}; copy both from `outbox sequences list`, where values \
+                 are percent-encoded"
+            )));
         };
         let names = self.consumer_names().await?;
         let consumer = names.stored(consumer);
@@ -226,7 +208,7 @@ impl Service {
 
     /// The names of renamed consumers.
     async fn consumer_names(&self) -> Result<ConsumerNames, Error> {
-        let list = store_read!(self, READING, consumer_list())?;
+        let list = store_read!(self.service, READING, consumer_list())?;
         Ok(list.names)
     }
 }

@@ -4,13 +4,17 @@ use tracing::warn;
 
 use crate::domain::Tenants;
 use crate::error::error_text;
+use crate::operator::operations::OperationError;
 use crate::service::{Service, store_write};
 use crate::store::{ParkedMessage, Session, SqlResult};
 use crate::unit_of_work::retry;
 
-/// The text of the errors for a tenant in a service that has none.
-pub(super) const NO_TENANTS: &str = "can't select a tenant, because the tenant header of this service is unknown; select \
-                                     a service that has tenants, or start its app";
+/// The error for a tenant in a service that has none.
+pub(super) fn no_tenants() -> OperationError {
+    let text = "can't select a tenant, because the tenant header of this service is unknown; select a service that has \
+                tenants, or start its app";
+    OperationError::Invalid(text.to_owned())
+}
 
 impl Service {
     /// A failure is only logged, because the app does not need the row.

@@ -1,5 +1,6 @@
 use super::names::Program;
 use super::{Starter, check, outboxes, refuse};
+use crate::operator::operations::Operations;
 use crate::service::Service;
 use crate::store::{Backend, Error};
 use crate::unit_of_work::Outbox;
@@ -24,8 +25,21 @@ impl<DB: Backend> Outbox<DB> {
     /// All migrations run in one transaction, so a cancelled call applies all of them or none. On MySQL, the next call
     /// continues.
     pub async fn migrate(&self) -> Result<(), Error> {
-        match migrate(&self.inner).await {
-            Err(error) => Err(self.inner.name_limit(error).await),
+        self.inner.migrate().await
+    }
+}
+
+impl Operations {
+    /// See [`Outbox::migrate`].
+    pub async fn migrate(&self) -> Result<(), Error> {
+        self.service.migrate().await
+    }
+}
+
+impl Service {
+    async fn migrate(&self) -> Result<(), Error> {
+        match migrate(self).await {
+            Err(error) => Err(self.name_limit(error).await),
             done => done,
         }
     }

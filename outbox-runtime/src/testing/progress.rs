@@ -4,7 +4,7 @@ use std::fmt::Write;
 use super::broker::EventId;
 use super::error::TestError;
 use crate::handler::HandlerRegistration;
-use crate::operator::dead_letters::{ParkedFilter, ParkedId, ParkedMessage, ParkedState};
+use crate::operator::dead_letters::{ParkedId, ParkedMessage, ParkedState};
 use crate::saga::definition::SagaRegistration;
 use crate::service::{Service, store_read};
 use crate::store::{Error, PendingEvent, millis_of_time};
@@ -43,9 +43,8 @@ impl Progress {
     ) -> Result<Self, TestError> {
         // A timeout that is due becomes a parked message, and a tick an event.
         let timer = next_timer(service, sagas).await.map_err(TestError::of)?;
-        let filter = ParkedFilter::new().parked();
-        let parked = service.list_messages(&filter, None, MAX_QUERIED).await;
-        let parked = parked.map_err(TestError::of)?.messages;
+        let parked = service.oldest_parked(MAX_QUERIED).await;
+        let parked = parked.map_err(TestError::of)?;
         let (next_due, mut events) = query_events(service).await.map_err(TestError::of)?;
         let has_more = events.len() >= MAX_QUERIED as usize;
         events.retain(|(message, run, ..)| !finished.contains(&(*message, run.clone())));

@@ -128,13 +128,13 @@ async fn operate<DB: Backend>(outbox: &Outbox<DB>) {
     outbox.pause_consumer(any(), any()).await;
     outbox.resume_consumer(any(), any()).await;
     outbox.forget_consumer(any(), any()).await;
-    let (parked, sagas) = any::<(DeadLetters<DB>, Sagas<DB>)>();
+    let (parked, sagas) = any::<(DeadLetters, Sagas)>();
     parked.count(any()).await;
     parked.list(any(), any(), any()).await;
     parked.show(any::<ParkedId>()).await;
     sagas.list(any(), any(), any()).await;
     sagas.show(any(), any()).await;
     sagas.apply(any(), any(), any(), any()).await;
-    any::<Run<DB>>().finish().await;
-    any::<Republish<DB>>().finish(any()).await;
+    any::<Run>().finish().await;
+    any::<Republish>().finish(any()).await;
 }

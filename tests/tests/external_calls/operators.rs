@@ -1,7 +1,8 @@
 //! Calls that only an operator can settle, and retention.
 
 use outbox_runtime::dead_letters::{Note, ParkedFilter};
-use outbox_runtime::external_calls::{ExternalCallsError, Settlement};
+use outbox_runtime::external_calls::Settlement;
+use outbox_runtime::operations::OperationError;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_runtime::testing::TestApp;
 use outbox_test_support::eventually;
@@ -56,7 +57,7 @@ async fn nothing_calls_again_after_the_provider_has_forgotten_the_key<DB: TestDa
     let invalid = calls
         .settle(call.id, &Settlement::happened(&"text").unwrap(), note())
         .await;
-    assert!(matches!(invalid, Err(ExternalCallsError::InvalidAnswer(_))));
+    assert!(matches!(invalid, Err(OperationError::Invalid(_))));
     let happened = Settlement::happened(&7).unwrap();
     assert_eq!(calls.dry_run(call.id, &happened).await.unwrap().messages, 1);
     assert_eq!(fixture.number(DEAD).await, 1);
@@ -70,7 +71,7 @@ async fn nothing_calls_again_after_the_provider_has_forgotten_the_key<DB: TestDa
     assert_eq!(notes, ["requeue", "happened"]);
     for settlement in [happened, Settlement::did_not_happen(&call)] {
         let again = calls.settle(call.id, &settlement, note()).await;
-        assert!(matches!(again, Err(ExternalCallsError::AlreadyKnown(_))));
+        assert!(matches!(again, Err(OperationError::Refused(_))));
     }
     eventually!(health.get().is_healthy());
 }
@@ -83,12 +84,12 @@ async fn a_call_that_did_not_happen_gets_a_new_key<DB: TestDatabase>(fixture: Fi
     let call = calls.list(None, 1).await.unwrap().remove(0);
     let settlement = Settlement::did_not_happen(&call);
     let missing = calls.settle(999, &settlement, note()).await;
-    assert!(matches!(missing, Err(ExternalCallsError::NotFound(999))));
+    assert!(matches!(missing, Err(OperationError::NotFound(_))));
     calls.settle(call.id, &settlement, note()).await.unwrap();
     app.handle_all().await.unwrap_err();
     // Nobody has checked the second request.
     let repeated = calls.settle(call.id, &settlement, note()).await;
-    assert!(matches!(repeated, Err(ExternalCallsError::Changed(id)) if id == call.id));
+    assert!(matches!(repeated, Err(OperationError::Changed(_))));
     let settlement = Settlement::did_not_happen(&calls.list(None, 1).await.unwrap()[0]);
     calls.settle(call.id, &settlement, note()).await.unwrap();
     assert_eq!(receipts(&app).await, [0.0]);
@@ -105,7 +106,7 @@ async fn a_late_answer_prevents_a_second_call<DB: TestDatabase>(fixture: Fixture
     let settlement = Settlement::did_not_happen(&call);
     assert!(call.is_running);
     let early = calls.settle(call.id, &settlement, note()).await;
-    assert!(matches!(early, Err(ExternalCallsError::InProgress { .. })));
+    assert!(matches!(early, Err(OperationError::Refused(_))));
     let discard = fixture
         .outbox
         .dead_letters()

@@ -8,7 +8,8 @@ use outbox_runtime::Message;
 use outbox_runtime::dead_letters::{Note, ParkedFilter};
 use outbox_runtime::inbox::{Consumer, States};
 use outbox_runtime::inspect::ConsumerStatus;
-use outbox_runtime::operations::{Mode, PauseError, PauseReport};
+use outbox_runtime::operations::OperationError;
+use outbox_runtime::operations::{Mode, PauseReport};
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 use outbox_test_support::eventually;
@@ -159,7 +160,8 @@ async fn a_requeued_message_waits_and_the_paused_time_is_not_its_age<DB: TestDat
     for account in ["dead", "failing"] {
         acknowledged(&subscriber, &payment(account, 1)).await;
     }
-    assert_eq!(pause(&fixture, CREDIT).await.waiting, 2);
+    // The dead letter does not wait for the end of the pause.
+    assert_eq!(pause(&fixture, CREDIT).await.waiting, 1);
     let dead = ParkedFilter::new().aggregate_id("dead");
     assert_eq!(fixture.requeue(dead).await, 1);
     // The message had failed for 2 hours when a pause of 48 hours began.
@@ -268,7 +270,10 @@ async fn a_paused_consumer_ends_only_by_an_operator<DB: TestDatabase>(fixture: F
     assert!(ended.unwrap());
     drop(connection);
     let ended = fixture.outbox.pause_consumer(BONUS, apply()).await;
-    assert!(matches!(ended, Err(PauseError::Ended { .. })), "{ended:?}");
+    assert!(
+        matches!(ended, Err(OperationError::Refused(_))),
+        "{ended:?}"
+    );
     let unknown = fixture.outbox.resume_consumer("ledger", apply()).await;
     let unknown = unknown.unwrap_err().to_string();
     assert_eq!(

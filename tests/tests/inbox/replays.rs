@@ -6,8 +6,9 @@ use std::time::Duration;
 use outbox_runtime::Message;
 use outbox_runtime::dead_letters::{Note, ParkedFilter};
 use outbox_runtime::inbox::{Consumer, ConsumerOptions, States};
-use outbox_runtime::incidents::{IncidentError, IncidentKind, Resolution};
+use outbox_runtime::incidents::{IncidentKind, Resolution};
 use outbox_runtime::operations::Mode;
+use outbox_runtime::operations::OperationError;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_runtime::retry::{OnDead, RetryPolicy};
@@ -145,7 +146,7 @@ impl<DB: TestDatabase> Service<DB> {
         own.map(|effect| effect.1).collect()
     }
 
-    async fn decide(&self, resolution: Resolution) -> Result<u64, IncidentError> {
+    async fn decide(&self, resolution: Resolution) -> Result<u64, OperationError> {
         let note = Note::new("ada", "the consumers were deleted").unwrap();
         let operations = self.fixture.outbox.operations();
         let resolved =
@@ -180,10 +181,7 @@ async fn one_decision_drops_the_whole_replay<DB: TestDatabase>(fixture: Fixture<
     assert_eq!(service.fixture.requeue(ParkedFilter::new()).await, 2);
     service.fixture.wait_for(DEAD, 2).await;
     let refused = service.decide(Resolution::Accept).await;
-    assert!(matches!(
-        refused,
-        Err(IncidentError::WrongResolution { .. })
-    ));
+    assert!(matches!(refused, Err(OperationError::Invalid(_))));
 
     assert_eq!(service.decide(Resolution::Drop).await.unwrap(), 3);
     service.wait_until_none_is_parked().await;
@@ -263,7 +261,7 @@ async fn an_old_backlog_is_handled<DB: TestDatabase>(fixture: Fixture<DB>) {
     service.deliver(4..6).await;
     assert_eq!(service.effects_of(COUNT), [4, 5]);
     let refused = service.decide(Resolution::Drop).await;
-    assert!(matches!(refused, Err(IncidentError::NotOpen(_))));
+    assert!(matches!(refused, Err(OperationError::NotFound(_))));
     running.stop().await.unwrap();
 }
 

@@ -6,9 +6,10 @@ use std::time::Duration;
 use outbox_runtime::app::RunningApp;
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::operations::Mode;
+use outbox_runtime::operations::OperationError;
 use outbox_runtime::prelude::*;
 use outbox_runtime::recurring::Cron;
-use outbox_runtime::schedules::{ScheduleError, ScheduleState};
+use outbox_runtime::schedules::ScheduleState;
 use outbox_runtime::testing::TestApp;
 use outbox_test_support::{eventually, rng};
 use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
@@ -368,12 +369,12 @@ async fn an_operator_raises_a_tick_with_a_note<DB: TestDatabase>(fixture: Fixtur
         .unwrap();
     assert_eq!((audit.len(), &*audit[0].action), (2, "raise_schedule"));
     let unknown = outbox.raise_schedule("night", Mode::DryRun).await;
-    assert!(matches!(unknown, Err(ScheduleError::NotFound { .. })));
+    assert!(matches!(unknown, Err(OperationError::NotFound(_))));
 
     app.shutdown().await.unwrap();
     set_time(&fixture, "next_at", 0).await;
     let early = outbox.raise_schedule("nightly", Mode::Apply(note)).await;
-    assert!(matches!(early, Err(ScheduleError::AlreadyDue { .. })));
+    assert!(matches!(early, Err(OperationError::Refused(_))));
 }
 
 async fn mistakes_are_refused<DB: TestDatabase>(fixture: Fixture<DB>) {

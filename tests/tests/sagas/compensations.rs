@@ -1,8 +1,9 @@
 //! Compensations that exist already, fail, or follow the pivot.
 
 use outbox_runtime::dead_letters::ParkedState;
+use outbox_runtime::operations::OperationError;
 use outbox_runtime::prelude::*;
-use outbox_runtime::saga::{SagaAction, SagaStatus, SagasError};
+use outbox_runtime::saga::{SagaAction, SagaStatus};
 use outbox_runtime::testing::{SagaTest, TestApp, envelope, event};
 use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
@@ -188,7 +189,10 @@ async fn nothing_undoes_what_came_before_the_pivot<DB: TestDatabase>(fixture: Fi
     let done = sagas.apply("booking", "3", &action, note()).await;
     assert!(matches!(
         (planned, done),
-        (Err(SagasError::PastPivot), Err(SagasError::PastPivot))
+        (
+            Err(OperationError::PastPivot),
+            Err(OperationError::PastPivot)
+        )
     ));
     assert_eq!(
         fixture

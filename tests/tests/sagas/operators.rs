@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
+use outbox_runtime::operations::OperationError;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
-use outbox_runtime::saga::{SagaAction, SagaFilter, SagaStatus, SagasError};
+use outbox_runtime::saga::{SagaAction, SagaFilter, SagaStatus};
 use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::service::*;
@@ -77,10 +78,7 @@ async fn two_operators_compensate_once_and_a_dry_run_not_at_all<DB: TestDatabase
     assert_eq!(fixture.events().await, 2);
     let apply = || sagas.apply("order", "1", &action, note());
     let (one, other) = tokio::join!(apply(), apply());
-    assert!(matches!(
-        one.and(other),
-        Err(SagasError::NotRunning(SagaStatus::Compensated))
-    ));
+    assert!(matches!(one.and(other), Err(OperationError::Refused(_))));
     assert_eq!(
         raised(&fixture, 1).await,
         "StockWanted PaymentWanted RefundWanted StockReturnWanted"
@@ -93,7 +91,7 @@ async fn two_operators_compensate_once_and_a_dry_run_not_at_all<DB: TestDatabase
     );
     assert!(matches!(
         sagas.show("order", "2").await,
-        Err(SagasError::NotFound { .. })
+        Err(OperationError::NotFound(_))
     ));
 }
 
@@ -116,7 +114,7 @@ async fn a_timeout_is_fired_and_the_history_shows_it<DB: TestDatabase>(fixture: 
     };
     assert!(matches!(
         fire("other").await,
-        Err(SagasError::UnknownTimeout { .. })
+        Err(OperationError::NotFound(_))
     ));
     fire("not_paid").await.unwrap();
     fixture.wait_for(ENDED, 1).await;

@@ -2,8 +2,9 @@
 
 use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::operations::Mode;
+use outbox_runtime::operations::OperationError;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
-use outbox_runtime::sequences::{SequencesError, StreamFilter};
+use outbox_runtime::sequences::StreamFilter;
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, consumer_options, on_each_database};
 use time::OffsetDateTime;
@@ -118,7 +119,7 @@ async fn an_operator_passes_a_gap<DB: TestDatabase>(fixture: Fixture<DB>) {
             .set_sequence(consumer, stream, 1, Mode::Apply(note()))
             .await;
         assert!(
-            matches!(result, Err(SequencesError::NotFound { .. })),
+            matches!(result, Err(OperationError::NotFound(_))),
             "{result:?}"
         );
     }
@@ -156,7 +157,7 @@ async fn streams_are_listed_in_pages<DB: TestDatabase>(fixture: Fixture<DB>) {
     assert_eq!(list(all().consumer("board"), 10).await, []);
     assert!(matches!(
         operations.list_sequences(&all(), 0).await,
-        Err(SequencesError::Limit(0))
+        Err(OperationError::Invalid(_))
     ));
 }
 

@@ -53,19 +53,19 @@ impl Args {
         let mut report = Forgotten {
             service: outbox.service(),
             dry_run: true,
-            target: self.target(&*outbox, &status)?,
+            target: self.target(&outbox, &status)?,
         };
         let Some(note) = session.confirm(&self.change, &report).await? else {
             return Ok(Severity::Ok);
         };
         let has_ended = outbox.forget_consumer(&self.consumer, note).await?;
-        ensure!(has_ended, self.nothing(&*outbox));
+        ensure!(has_ended, self.nothing(&outbox));
         report.dry_run = false;
         session.print(&report)
     }
 
     /// What the name means. Handlers come first, as in `forget_consumer`.
-    fn target<'a>(&'a self, outbox: &dyn Operations, status: &'a Status) -> Result<Target<'a>> {
+    fn target<'a>(&'a self, outbox: &Operations, status: &'a Status) -> Result<Target<'a>> {
         let (name, list) = (self.consumer.as_str(), list(outbox));
         let consumer = status.consumers.iter().find(|one| one.name == name);
         let reader = status.readers.iter().find(|one| one.name() == name);
@@ -107,13 +107,13 @@ impl Args {
         bail!("unknown consumer `{name}`; {list}{near}")
     }
 
-    fn nothing(&self, outbox: &dyn Operations) -> String {
+    fn nothing(&self, outbox: &Operations) -> String {
         let (consumer, list) = (&self.consumer, list(outbox));
         format!("all handlers of `{consumer}` are running or already ended; {list}")
     }
 }
 
-fn list(outbox: &dyn Operations) -> String {
+fn list(outbox: &Operations) -> String {
     let service = option("--service", outbox.service());
     format!("see `outbox consumers list {service}`")
 }

@@ -31,12 +31,12 @@ struct Moved<'a> {
 impl Args {
     pub(super) async fn run(&self, session: &Session) -> Result<Severity> {
         let (consumer, to) = (self.consumer.as_str(), self.to.as_str());
-        let old = &*session.one().await?;
+        let old = &session.one().await?;
         let new = session.others.iter().find(|one| one.name == to);
         let new = new.with_context(|| {
             format!("`--to` must name another database than `--service`, got `{to}`; pass it as `--database NAME=URL`")
         })?;
-        let new = &*new.open().await?;
+        let new = &new.open().await?;
         let change = |mode| async move {
             let report = old.move_consumer(consumer, new, mode).await;
             anyhow::Ok(Moved {

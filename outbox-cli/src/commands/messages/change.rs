@@ -54,7 +54,7 @@ impl Args {
         } else {
             let (outbox, mut ids) = (session.one().await?, Vec::new());
             for &id in &self.ids {
-                ids.extend(parked_ids(id, &*outbox).await?);
+                ids.extend(parked_ids(id, &outbox).await?);
             }
             ids.into_iter().collect()
         };

@@ -26,7 +26,7 @@ struct Shown<'a> {
 impl Args {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
         let outbox = session.one().await?;
-        let mut ids = parked_ids(self.id, &*outbox).await?.into_iter();
+        let mut ids = parked_ids(self.id, &outbox).await?.into_iter();
         let details = outbox
             .show_message(ids.next().context(Refusal::NotFound)?)
             .await?;

@@ -10,10 +10,10 @@ use crate::broker::Routing;
 use crate::coordination::incidents::IncidentKind;
 use crate::error::error_text;
 use crate::health::{HealthHandle, HealthReason};
+use crate::operator::operations::Operations;
 use crate::service::{Service, store_write};
-use crate::store::{Backend, Error};
+use crate::store::Error;
 use crate::task::Task;
-use crate::unit_of_work::Outbox;
 use crate::unit_of_work::retry;
 
 const STORING: &str = "storing the routing";
@@ -21,16 +21,20 @@ const STORING: &str = "storing the routing";
 const ROUTING: &str = "routing";
 const COMPARE_EVERY: Duration = Duration::from_secs(30);
 
-impl<DB: Backend> Outbox<DB> {
-    pub(crate) async fn stored_routing(&self) -> Result<Option<Routing>, Error> {
+impl Operations {
+    /// The routing with which an [`App`](crate::App) last started. If none has, it is the last one of
+    /// [`store_relay_routing`](Self::store_relay_routing).
+    pub async fn stored_routing(&self) -> Result<Option<Routing>, Error> {
         if let Err(Error::NotMigrated { found: 0, .. }) = self.check_migrations().await {
             return Ok(None);
         }
-        self.inner.read_routing().await
+        self.service.read_routing().await
     }
 
-    pub(crate) async fn store_relay_routing(&self, routing: &Routing) -> Result<(), Error> {
-        self.inner.write_routing("relay", routing).await
+    /// Stores the routing of a [`Relay`](crate::relay::Relay) that runs without an [`App`](crate::App). After a cancelled
+    /// call, it may or may not be stored.
+    pub async fn store_relay_routing(&self, routing: &Routing) -> Result<(), Error> {
+        self.service.write_routing("relay", routing).await
     }
 }
 

@@ -64,7 +64,10 @@ impl UnsettledCalls {
             let is_on_time = |row: &CallRow| {
                 let is_running = row.state == CallState::Running
                     && (row.attempts > 1 || row.age <= call.timeout);
-                row.last_cause.is_none() && (is_running || call.is_repeatable())
+                let is_long_retry = is_running
+                    && row.attempts > 1
+                    && call.is_on_time_after(row.attempts.unsigned_abs().saturating_sub(1));
+                is_long_retry || row.last_cause.is_none() && (is_running || call.is_repeatable())
             };
             let late = rows()
                 .filter(|row| !is_on_time(row))
@@ -76,7 +79,7 @@ impl UnsettledCalls {
                      {} minutes ago",
                     age.as_secs() / 60
                 );
-                HealthReason::new(problem, "run `outbox calls list`")
+                HealthReason { warning_code: Some("unsettled_calls".to_owned()), ..HealthReason::new(problem, "run `outbox calls list`") }
             });
             self.problems
                 .set(&format!("unsettled external call {name}"), reason);

@@ -133,11 +133,9 @@ impl PendingCall<'_> {
             event_type: self.handler.registration.event_type,
             call: Some(self.call.name),
             message_id: self.taken.message.metadata.message_id,
-            on_time_for: match self.taken.attempts {
-                0 => self.call.timeout,
-                // A long job is not late because of one failure. One that keeps failing is.
-                1 | 2 if self.call.timeout > crate::handler::USUAL_DURATION => self.call.timeout,
-                _ => Duration::ZERO,
+            on_time_for: match self.call.is_on_time_after(self.taken.attempts.into()) {
+                true => self.call.timeout,
+                false => Duration::ZERO,
             },
             occurred_at: None,
         }

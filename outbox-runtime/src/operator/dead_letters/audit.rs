@@ -4,9 +4,9 @@ use serde::Serialize;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::error::{DeadLetterError, check_range};
 use super::messages::MAX_COUNT;
-use crate::service::Service;
+use crate::operator::operations::{OperationError, Operations};
+use crate::service::store_read;
 use crate::store::Error;
 
 const READING: &str = "reading the notes of operators";
@@ -63,15 +63,22 @@ pub struct SettledCall {
     pub idempotency_key: String,
 }
 
-impl Service {
-    pub(crate) async fn audit(
+impl Operations {
+    /// Whether the audit has a change with this [id](super::Note::with_run).
+    pub async fn has_run(&self, run: Uuid) -> Result<bool, Error> {
+        Ok(!store_read!(self.service, READING, audit_subjects(run, 1))?.is_empty())
+    }
+
+    /// Lists what all operators or one have done, newest first. `limit` is the maximum number of runs, 1 to 10,000.
+    pub async fn audit(
         &self,
         since: OffsetDateTime,
         operator: Option<&str>,
         limit: u32,
-    ) -> Result<Vec<AuditEntry>, DeadLetterError> {
-        check_range("limit", limit, MAX_COUNT)?;
-        let (mut connection, store) = (self.connection().await?, &*self.store);
+    ) -> Result<Vec<AuditEntry>, OperationError> {
+        Error::check_range("limit", limit.into(), MAX_COUNT.into())?;
+        let mut connection = self.service.connection().await?;
+        let store = &*self.service.store;
         let runs = store
             .audit_runs(&mut *connection, since, operator, limit)
             .await

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 use time::OffsetDateTime;
 
-use super::error::{DeadLetterError, READING, check_range};
+use super::READING;
 use super::final_causes::FinalCause;
 use super::messages::MAX_COUNT;
 use super::next_step::NextStep;
-use crate::service::Service;
+use crate::operator::operations::{OperationError, Operations};
 use crate::store::{CauseId, Error, FailureCode, OpenCall, ParkedId, RELAY, Session, SqlResult};
 
 /// The result of [`Operations::message_causes`](crate::operations::Operations::message_causes).
@@ -67,16 +67,19 @@ impl Cause {
     }
 }
 
-impl Service {
-    pub(crate) async fn message_causes(&self, limit: u32) -> Result<Causes, DeadLetterError> {
-        check_range("limit", limit, MAX_COUNT)?;
-        let mut connection = self.connection().await?;
+impl Operations {
+    /// Groups dead and retrying messages by cause and consumer. `limit` is the maximum number of groups, 1 to 10,000.
+    /// The result also has the recent [final failures](crate::dead_letters::FinalCause).
+    pub async fn message_causes(&self, limit: u32) -> Result<Causes, OperationError> {
+        Error::check_range("limit", limit.into(), MAX_COUNT.into())?;
+        let mut connection = self.service.connection().await?;
         let causes = self.read_causes(&mut *connection, limit).await;
         Ok(causes.map_err(Error::database(READING))?)
     }
 
     async fn read_causes(&self, connection: &mut dyn Session, limit: u32) -> SqlResult<Causes> {
-        let (store, tenants) = (&*self.store, self.known_tenants(connection).await?);
+        let store = &*self.service.store;
+        let tenants = self.service.known_tenants(connection).await?;
         let mut causes = BTreeMap::new();
         let mut after = (i64::MIN, String::new(), String::new());
         let has_more = loop {

@@ -2,8 +2,8 @@ use std::time::Duration;
 
 use time::OffsetDateTime;
 
-use super::error::DeadLetterError;
 use crate::domain::MessageId;
+use crate::operator::operations::OperationError;
 use crate::store::{CauseId, Criteria, ParkedState, RELAY};
 
 /// Limits ages, so that databases can subtract them from the current time.
@@ -96,7 +96,7 @@ impl ParkedFilter {
     }
 
     /// Messages of this [tenant](super::ParkedMessage::tenant). In a service without tenants, the filter fails with
-    /// [`DeadLetterError::NoTenants`].
+    /// [`OperationError::Invalid`].
     pub fn tenant(mut self, tenant: impl Into<String>) -> Self {
         self.tenant = Some(tenant.into());
         self
@@ -154,7 +154,7 @@ impl ParkedFilter {
         self
     }
 
-    pub(super) fn check(&self) -> Result<(), DeadLetterError> {
+    pub(super) fn check(&self) -> Result<(), OperationError> {
         let criteria = &self.criteria;
         let texts = [
             ("event_type", &criteria.event_type),
@@ -167,7 +167,9 @@ impl ParkedFilter {
         ];
         for (parameter, text) in texts {
             if text.as_ref().is_some_and(|text| text.contains('\0')) {
-                return Err(DeadLetterError::Nul { parameter });
+                return Err(OperationError::Invalid(format!(
+                    "the filter's `{parameter}` contains a NUL character; remove it"
+                )));
             }
         }
         Ok(())

@@ -1,11 +1,12 @@
 use serde::Serialize;
 
-use super::error::{DeadLetterError, READING, check_range};
+use super::READING;
 use super::filter::ParkedFilter;
 use super::run::{Run, Selection};
 use super::search::Search;
 use crate::operator::mode::Mode;
 use crate::operator::note::Note;
+use crate::operator::operations::{OperationError, Operations};
 use crate::service::Service;
 use crate::store::{
     Backend, Error, OperatorAction, ParkedDetails, ParkedId, ParkedMessage, ParkedRequest,
@@ -50,9 +51,9 @@ pub const MAX_COUNT: u32 = 10_000;
 /// # #[cfg(not(feature = "sqlx-sqlite"))]
 /// # fn main() {}
 /// ```
-#[derive(Debug)]
-pub struct DeadLetters<DB: Backend> {
-    pub(super) outbox: Outbox<DB>,
+#[derive(Debug, Clone)]
+pub struct DeadLetters {
+    operations: Operations,
 }
 
 /// A page of parked messages.
@@ -63,7 +64,8 @@ pub struct DeadLetters<DB: Backend> {
 ///
 /// # #[cfg(feature = "sqlx-sqlite")]
 /// async fn print_all(outbox: &Outbox<sqlx::Sqlite>) -> Result<(), DeadLetterError> {
-///     let (dead_letters, filter) = (outbox.dead_letters(), ParkedFilter::new());
+///     let dead_letters = outbox.dead_letters();
+///     let filter = ParkedFilter::new();
 ///     let mut after = None;
 ///     loop {
 ///         let page = dead_letters.list(&filter, after, 100).await?;
@@ -91,22 +93,22 @@ pub struct Page {
 
 impl<DB: Backend> Outbox<DB> {
     /// The parked and discarded messages of this outbox.
-    pub fn dead_letters(&self) -> DeadLetters<DB> {
+    pub fn dead_letters(&self) -> DeadLetters {
         DeadLetters {
-            outbox: self.clone(),
+            operations: self.operations(),
         }
     }
 }
 
-impl<DB: Backend> DeadLetters<DB> {
+impl DeadLetters {
     /// Lists messages by id, starting after `after`. `limit` is the maximum number of messages, 1 to 1,000.
     ///
     /// Messages that are parked or removed between two calls don't shift the pages. A message that begins to match
     /// after its page was read, such as one that was retrying and is dead, appears when you list from the start.
     ///
     /// # Errors
-    /// [`DeadLetterError::Range`] or [`DeadLetterError::Nul`] if an argument is invalid, and
-    /// [`DeadLetterError::Store`] if the database fails.
+    /// [`OperationError::Invalid`] if an argument is invalid, and
+    /// [`OperationError::Store`] if the database fails.
     ///
     /// # Cancel safety
     /// Cancel safe: it only reads.
@@ -115,19 +117,19 @@ impl<DB: Backend> DeadLetters<DB> {
         filter: &ParkedFilter,
         after: Option<ParkedId>,
         limit: u32,
-    ) -> Result<Page, DeadLetterError> {
-        self.outbox.inner.list_messages(filter, after, limit).await
+    ) -> Result<Page, OperationError> {
+        self.operations.list_messages(filter, after, limit).await
     }
 
     /// Counts messages, for example for a progress bar.
     ///
     /// # Errors
-    /// [`DeadLetterError::Nul`] if the filter is invalid, and [`DeadLetterError::Store`] if the database fails.
+    /// [`OperationError::Invalid`] if the filter is invalid, and [`OperationError::Store`] if the database fails.
     ///
     /// # Cancel safety
     /// Cancel safe: it only reads.
-    pub async fn count(&self, filter: &ParkedFilter) -> Result<u64, DeadLetterError> {
-        let mut search = Search::new(&self.outbox.inner, filter, i64::MIN).await?;
+    pub async fn count(&self, filter: &ParkedFilter) -> Result<u64, OperationError> {
+        let mut search = Search::new(&self.operations.service, filter, i64::MIN).await?;
         Ok(search.count().await?)
     }
 
@@ -135,17 +137,12 @@ impl<DB: Backend> DeadLetters<DB> {
     /// discarded message with this id.
     ///
     /// # Errors
-    /// [`DeadLetterError::Store`] if the database fails.
+    /// [`OperationError::Store`] if the database fails.
     ///
     /// # Cancel safety
     /// Cancel safe: it only reads.
-    pub async fn show(&self, id: ParkedId) -> Result<Option<ParkedDetails>, DeadLetterError> {
-        let mut connection = self.outbox.inner.connection().await?;
-        self.outbox
-            .inner
-            .read_message(&mut *connection, id)
-            .await
-            .map_err(|error| Error::database("reading a parked message")(error).into())
+    pub async fn show(&self, id: ParkedId) -> Result<Option<ParkedDetails>, OperationError> {
+        self.operations.show_message(id).await
     }
 
     /// Retries messages now. Their attempts are counted from zero again.
@@ -164,9 +161,9 @@ impl<DB: Backend> DeadLetters<DB> {
     ///
     /// Call [`Run::finish`] or [`Run::next_chunk`] to start it.
     #[must_use = "a `Run` does nothing until you call `finish` or `next_chunk`"]
-    pub fn requeue(&self, messages: impl Into<Selection>, note: Note) -> Run<DB> {
+    pub fn requeue(&self, messages: impl Into<Selection>, note: Note) -> Run {
         Run::new(
-            &self.outbox,
+            &self.operations.service,
             OperatorAction::Requeue,
             messages.into(),
             Mode::Apply(note),
@@ -185,9 +182,9 @@ impl<DB: Backend> DeadLetters<DB> {
     ///
     /// Call [`Run::finish`] or [`Run::next_chunk`] to start it.
     #[must_use = "a `Run` does nothing until you call `finish` or `next_chunk`"]
-    pub fn discard(&self, messages: impl Into<Selection>, note: Note) -> Run<DB> {
+    pub fn discard(&self, messages: impl Into<Selection>, note: Note) -> Run {
         Run::new(
-            &self.outbox,
+            &self.operations.service,
             OperatorAction::Discard,
             messages.into(),
             Mode::Apply(note),
@@ -198,22 +195,28 @@ impl<DB: Backend> DeadLetters<DB> {
     ///
     /// It takes the same locks and makes the same checks, and rolls back each chunk.
     #[must_use = "a `Run` does nothing until you call `finish` or `next_chunk`"]
-    pub fn dry_run(&self, action: OperatorAction, messages: impl Into<Selection>) -> Run<DB> {
-        Run::new(&self.outbox, action, messages.into(), Mode::DryRun)
+    pub fn dry_run(&self, action: OperatorAction, messages: impl Into<Selection>) -> Run {
+        Run::new(
+            &self.operations.service,
+            action,
+            messages.into(),
+            Mode::DryRun,
+        )
     }
 }
 
-impl Service {
-    pub(crate) async fn list_messages(
+impl Operations {
+    /// See [`DeadLetters::list`](crate::dead_letters::DeadLetters::list).
+    pub async fn list_messages(
         &self,
         filter: &ParkedFilter,
         after: Option<ParkedId>,
         limit: u32,
-    ) -> Result<Page, DeadLetterError> {
-        check_range("limit", limit, MAX_PAGE)?;
+    ) -> Result<Page, OperationError> {
+        Error::check_range("limit", limit.into(), MAX_PAGE.into())?;
         let after = after.map_or(i64::MIN, ParkedId::number);
         // One more message shows whether there is a next page.
-        let mut search = Search::new(self, filter, after)
+        let mut search = Search::new(&self.service, filter, after)
             .await?
             .bounded(filter.is_bounded);
         let mut messages = search.list(limit + 1).await?;
@@ -221,7 +224,8 @@ impl Service {
         let has_more = messages.len() > wanted;
         messages.truncate(wanted);
         let added = self
-            .add_tenants(&mut *self.connection().await?, &mut messages)
+            .service
+            .add_tenants(&mut *self.service.connection().await?, &mut messages)
             .await;
         added.map_err(Error::database(READING))?;
         let next = match has_more {
@@ -235,10 +239,14 @@ impl Service {
         })
     }
 
-    /// The oldest messages that are not discarded, without their tenants.
-    pub(crate) async fn oldest_parked(&self, limit: u32) -> Result<Vec<ParkedMessage>, Error> {
-        let search = Search::of(self, ParkedFilter::new().parked().criteria, i64::MIN);
-        search.bounded(true).list(limit).await
+    /// See [`DeadLetters::show`].
+    pub async fn show_message(
+        &self,
+        id: ParkedId,
+    ) -> Result<Option<ParkedDetails>, OperationError> {
+        let mut connection = self.service.connection().await?;
+        let details = self.read_message(&mut *connection, id).await;
+        Ok(details.map_err(Error::database("reading a parked message"))?)
     }
 
     async fn read_message(
@@ -246,7 +254,7 @@ impl Service {
         connection: &mut dyn Session,
         id: ParkedId,
     ) -> Result<Option<ParkedDetails>, sqlx::Error> {
-        let store = &*self.store;
+        let store = &*self.service.store;
         let number = id.number();
         let any = ParkedFilter::new().states(ParkedState::ALL);
         let request = ParkedRequest {
@@ -255,7 +263,7 @@ impl Service {
             criteria: &any.criteria,
         };
         let mut found = store.list_parked(connection, &request).await?;
-        self.add_tenants(connection, &mut found).await?;
+        self.service.add_tenants(connection, &mut found).await?;
         let Some(mut message) = found.pop() else {
             return Ok(None);
         };
@@ -287,10 +295,10 @@ impl Service {
     }
 }
 
-impl<DB: Backend> Clone for DeadLetters<DB> {
-    fn clone(&self) -> Self {
-        Self {
-            outbox: self.outbox.clone(),
-        }
+impl Service {
+    /// The oldest messages that are not discarded, without their tenants.
+    pub(crate) async fn oldest_parked(&self, limit: u32) -> Result<Vec<ParkedMessage>, Error> {
+        let search = Search::of(self, ParkedFilter::new().parked().criteria, i64::MIN);
+        search.bounded(true).list(limit).await
     }
 }

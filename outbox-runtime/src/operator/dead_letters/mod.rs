@@ -37,7 +37,6 @@
 mod audit;
 mod causes;
 mod distinct_errors;
-mod error;
 mod filter;
 mod final_causes;
 mod messages;
@@ -47,7 +46,7 @@ mod report;
 mod run;
 mod search;
 
-pub use super::note::{Note, NoteError};
+pub use super::note::Note;
 pub use crate::store::{
     CauseId, FailedAttempt, OperatorAction, OperatorNote, ParkReason, ParkedContent, ParkedDetails,
     ParkedId, ParkedMessage, ParkedState,
@@ -55,12 +54,15 @@ pub use crate::store::{
 pub use audit::{AuditEntry, AuditedAggregate, SettledCall};
 pub use causes::{Cause, Causes};
 pub use distinct_errors::ErrorCount;
-pub use error::DeadLetterError;
 pub use filter::ParkedFilter;
 pub use final_causes::FinalCause;
 pub use messages::{DeadLetters, MAX_COUNT, Page};
 pub use next_step::NextStep;
 pub use preview::Preview;
 pub use report::{ChunkReport, Outcome, Refusal, RefusalCount, Target, Totals};
-pub(crate) use run::RunState;
 pub use run::{Run, Selection};
+
+const READING: &str = "reading parked messages";
+
+/// The error of [`DeadLetters`].
+pub type DeadLetterError = crate::operations::OperationError;

@@ -3,17 +3,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 use time::OffsetDateTime;
 
+use super::READING;
 use super::distinct_errors::{ErrorCount, distinct_errors};
-use super::error::{DeadLetterError, READING};
 use super::filter::ParkedFilter;
 use super::messages::MAX_COUNT;
-use super::report::Outcome;
-use super::run::{RunState, Selection};
+use super::report::{Outcome, Totals};
+use super::run::{Run, Selection};
 use super::search::{LastError, Search};
 use crate::operator::mode::Mode;
-use crate::service::{Service, store_read};
+use crate::operator::operations::{OperationError, Operations};
+use crate::service::store_read;
 use crate::store::{Error, FailureRow, OperatorAction, ParkedId, ParkedRequest};
 
+/// The number of messages that `change_messages` changes in one transaction.
+const CHUNK: u32 = 500;
 const SAMPLE: u32 = 20;
 const MAX_ERRORS: usize = 20;
 
@@ -56,19 +59,36 @@ impl Preview {
     }
 }
 
-impl Service {
-    pub(crate) async fn preview_messages(
+impl Operations {
+    /// Requeues or discards messages, see [`Run`]. `progress` receives the totals after each chunk of up to 500 messages.
+    pub async fn change_messages(
         &self,
         action: OperatorAction,
         selection: Selection,
-    ) -> Result<Preview, DeadLetterError> {
-        let now = store_read!(self, READING, current_time())?;
+        mode: Mode,
+        progress: &mut (dyn FnMut(Totals) + Send),
+    ) -> Result<Totals, OperationError> {
+        let mut run = Run::new(&self.service, action, selection, mode).chunk_size(CHUNK);
+        while let Some(chunk) = run.next_chunk().await? {
+            progress(chunk.so_far);
+        }
+        Ok(run.totals)
+    }
+
+    /// Counts the selected messages, lists their errors and external calls, and makes a
+    /// [dry run](crate::dead_letters::DeadLetters::dry_run) of the first ones.
+    pub async fn preview_messages(
+        &self,
+        action: OperatorAction,
+        selection: Selection,
+    ) -> Result<Preview, OperationError> {
+        let now = store_read!(self.service, READING, current_time())?;
         let selection = selection.as_of(now);
         let (selected, is_partial, messages) = if let Some(ids) = &selection.ids {
             (ids.len() as u64, false, self.messages_with_ids(ids).await?)
         } else {
             let filter = &selection.filter;
-            let mut search = Search::new(self, filter, i64::MIN)
+            let mut search = Search::new(&self.service, filter, i64::MIN)
                 .await?
                 .bounded(filter.is_bounded);
             let messages = search.errors(MAX_COUNT).await?;
@@ -76,8 +96,8 @@ impl Service {
             let has_stopped = search.stopped_at().is_some();
             (count, has_stopped && count < u64::from(MAX_COUNT), messages)
         };
-        let mut run = RunState::new(self, action, selection.clone(), Mode::DryRun);
-        run.chunk = SAMPLE;
+        let mut run =
+            Run::new(&self.service, action, selection.clone(), Mode::DryRun).chunk_size(SAMPLE);
         let chunk = match selected {
             0 => None,
             _ => run.next_chunk().await?,
@@ -85,7 +105,7 @@ impl Service {
         let sample = chunk.map(|chunk| chunk.outcomes).unwrap_or_default();
         let mut errors = distinct_errors(messages.iter().filter_map(|(_, error)| error.as_deref()));
         let ids = Vec::from_iter(messages.iter().map(|(id, _)| *id));
-        let failures = store_read!(self, READING, failures(&ids))?;
+        let failures = store_read!(self.service, READING, failures(&ids))?;
         let mut warnings = self
             .call_warnings(action, &ids, &failures, selection.ids.is_some())
             .await?;
@@ -122,14 +142,14 @@ impl Service {
     async fn messages_with_ids(
         &self,
         ids: &BTreeSet<ParkedId>,
-    ) -> Result<Vec<LastError>, DeadLetterError> {
+    ) -> Result<Vec<LastError>, OperationError> {
         let ids = Vec::from_iter(ids.iter().map(|id| id.number()));
         let request = ParkedRequest {
             limit: MAX_COUNT.into(),
             ids: &ids,
             criteria: &ParkedFilter::new().parked().criteria,
         };
-        let messages = store_read!(self, READING, parked_errors(&request))?;
+        let messages = store_read!(self.service, READING, parked_errors(&request))?;
         Ok(messages)
     }
 
@@ -141,11 +161,19 @@ impl Service {
         failures: &BTreeMap<i64, FailureRow>,
         by_id: bool,
     ) -> Result<Vec<String>, Error> {
-        let mut connection = self.connection().await?;
-        let calls = self.store.calls_of_parked(&mut *connection, ids).await;
+        let mut connection = self.service.connection().await?;
+        let calls = self
+            .service
+            .store
+            .calls_of_parked(&mut *connection, ids)
+            .await;
         let calls = calls.map_err(Error::database(READING))?;
         let open = Vec::from_iter(calls.iter().filter(|one| !one.3).map(|one| one.0));
-        let running = self.store.lock_running_jobs(&mut *connection, &open).await;
+        let running = self
+            .service
+            .store
+            .lock_running_jobs(&mut *connection, &open)
+            .await;
         let running = running.map_err(Error::database(READING))?;
         let mut groups = BTreeMap::new();
         for (message, call, name, has_happened) in calls {

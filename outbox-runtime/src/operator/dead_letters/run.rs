@@ -1,21 +1,19 @@
 use std::collections::{BTreeSet, HashMap};
-use std::marker::PhantomData;
 
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::error::{DeadLetterError, READING, check_range};
+use super::READING;
 use super::filter::ParkedFilter;
 use super::report::{ChunkReport, Outcome, Refusal, Target, Totals, find_refusal};
 use super::search::{Search, use_stored_name};
 use crate::jobs::JobState;
 use crate::operator::mode::Mode;
+use crate::operator::operations::OperationError;
 use crate::service::{Service, WriteTransaction, store_read};
 use crate::store::{
-    Backend, Criteria, Error, OperatorAction, ParkedId, ParkedMessage, ParkedRequest, ParkedState,
-    Signal,
+    Criteria, Error, OperatorAction, ParkedId, ParkedMessage, ParkedRequest, ParkedState, Signal,
 };
-use crate::unit_of_work::Outbox;
 use crate::unit_of_work::retry;
 
 /// Maximum number of messages in a chunk.
@@ -110,71 +108,20 @@ impl From<ParkedFilter> for Selection {
 /// ```
 #[derive(Debug)]
 #[must_use = "a `Run` does nothing until you call `finish` or `next_chunk`"]
-pub struct Run<DB: Backend> {
-    pub(super) state: RunState,
-    database: PhantomData<fn() -> DB>,
-}
-
-/// A [`Run`] without the type of its database.
-#[derive(Debug)]
-pub(crate) struct RunState {
+pub struct Run {
     service: Service,
     action: OperatorAction,
     selection: Selection,
     mode: Mode,
     id: Uuid,
-    pub(crate) chunk: u32,
+    chunk: u32,
     /// The last id that was processed.
     position: i64,
-    totals: Totals,
+    pub(super) totals: Totals,
 }
 
-impl<DB: Backend> Run<DB> {
+impl Run {
     pub(super) fn new(
-        outbox: &Outbox<DB>,
-        action: OperatorAction,
-        selection: Selection,
-        mode: Mode,
-    ) -> Self {
-        Self {
-            state: RunState::new(&outbox.inner, action, selection, mode),
-            database: PhantomData,
-        }
-    }
-
-    /// Maximum number of messages in one chunk. Default: 100. Range: 1 to 1,000.
-    pub fn chunk_size(mut self, messages: u32) -> Self {
-        self.state.chunk = messages;
-        self
-    }
-
-    /// Processes the next chunk. Returns `None` when no messages are left.
-    ///
-    /// # Errors
-    /// [`DeadLetterError`]. The failed chunk was rolled back, and the next call retries it. If the connection was lost
-    /// during the commit, the chunk may be committed; the next call then reports the current state of its messages.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: a chunk is committed as a whole or not at all, and the next call processes it again.
-    pub async fn next_chunk(&mut self) -> Result<Option<ChunkReport>, DeadLetterError> {
-        self.state.next_chunk().await
-    }
-
-    /// Processes all remaining chunks.
-    ///
-    /// # Errors
-    /// The errors of [`next_chunk`](Self::next_chunk). Earlier chunks stay committed.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: each chunk is committed as a whole or not at all. A new run over the same messages does the rest.
-    pub async fn finish(mut self) -> Result<Totals, DeadLetterError> {
-        while self.state.next_chunk().await?.is_some() {}
-        Ok(self.state.totals)
-    }
-}
-
-impl RunState {
-    pub(crate) fn new(
         service: &Service,
         action: OperatorAction,
         selection: Selection,
@@ -192,8 +139,22 @@ impl RunState {
         }
     }
 
-    pub(crate) async fn next_chunk(&mut self) -> Result<Option<ChunkReport>, DeadLetterError> {
-        check_range("chunk_size", self.chunk, MAX_CHUNK)?;
+    /// Maximum number of messages in one chunk. Default: 100. Range: 1 to 1,000.
+    pub fn chunk_size(mut self, messages: u32) -> Self {
+        self.chunk = messages;
+        self
+    }
+
+    /// Processes the next chunk. Returns `None` when no messages are left.
+    ///
+    /// # Errors
+    /// [`OperationError`]. The failed chunk was rolled back, and the next call retries it. If the connection was lost
+    /// during the commit, the chunk may be committed; the next call then reports the current state of its messages.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: a chunk is committed as a whole or not at all, and the next call processes it again.
+    pub async fn next_chunk(&mut self) -> Result<Option<ChunkReport>, OperationError> {
+        Error::check_range("chunk_size", self.chunk.into(), MAX_CHUNK.into())?;
         self.selection.filter.check()?;
         if self.totals.is_partial {
             return Ok(None);
@@ -220,12 +181,20 @@ impl RunState {
         }))
     }
 
-    pub(crate) fn into_totals(self) -> Totals {
-        self.totals
+    /// Processes all remaining chunks.
+    ///
+    /// # Errors
+    /// The errors of [`next_chunk`](Self::next_chunk). Earlier chunks stay committed.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: each chunk is committed as a whole or not at all. A new run over the same messages does the rest.
+    pub async fn finish(mut self) -> Result<Totals, OperationError> {
+        while self.next_chunk().await?.is_some() {}
+        Ok(self.totals)
     }
 
     /// The ids of the next chunk, and whether a bounded dry run ends with them although more messages can match.
-    async fn candidates(&self) -> Result<(Vec<i64>, bool), DeadLetterError> {
+    async fn candidates(&self) -> Result<(Vec<i64>, bool), OperationError> {
         let most = usize::try_from(self.chunk).unwrap_or(usize::MAX);
         if let Some(ids) = &self.selection.ids {
             let ids = ids.iter().map(|id| id.number());
@@ -248,7 +217,7 @@ impl RunState {
     }
 
     /// Processes a chunk in one transaction.
-    async fn change(&self, numbers: &[i64]) -> Result<Vec<Outcome>, DeadLetterError> {
+    async fn change(&self, numbers: &[i64]) -> Result<Vec<Outcome>, OperationError> {
         let mut transaction = self.service.begin_write().await?;
         let outcomes = self
             .plan(&mut transaction, numbers)
@@ -270,11 +239,12 @@ impl RunState {
             .map_err(Error::database("changing parked messages"))?;
         if usize::try_from(found).ok() != Some(done.len()) {
             transaction.rollback().await?;
-            return Err(DeadLetterError::Changed {
-                action: self.action.as_str(),
-                expected: done.len(),
-                found,
-            });
+            return Err(OperationError::Changed(format!(
+                "could {} only {found} of {} messages, so the chunk was rolled back; check for programs that write to the \
+                 tables of parked messages, and try again",
+                self.action.as_str(),
+                done.len()
+            )));
         }
         transaction.commit().await?;
         tracing::info!(

@@ -3,9 +3,11 @@
 
 use futures_util::future::BoxFuture;
 
-use super::error::{DeadLetterError, READING};
+use super::READING;
 use super::filter::ParkedFilter;
 use crate::domain::Tenants;
+use crate::operator::operations::OperationError;
+use crate::operator::tenants::no_tenants;
 use crate::service::Service;
 use crate::store::{ConsumerNames, Criteria, Error, ParkedMessage, ParkedRequest, Session, Store};
 
@@ -48,7 +50,7 @@ impl<'a> Search<'a> {
         service: &'a Service,
         filter: &'a ParkedFilter,
         after: i64,
-    ) -> Result<Self, DeadLetterError> {
+    ) -> Result<Self, OperationError> {
         filter.check()?;
         let mut tenant = None;
         if let Some(wanted) = filter.tenant.as_deref() {
@@ -56,7 +58,7 @@ impl<'a> Search<'a> {
                 .known_tenants(&mut *service.connection().await?)
                 .await;
             let tenants = tenants.map_err(Error::database(READING))?;
-            tenant = Some((wanted, tenants.ok_or(DeadLetterError::NoTenants)?));
+            tenant = Some((wanted, tenants.ok_or_else(no_tenants)?));
         }
         Ok(Self {
             tenant,
@@ -117,7 +119,8 @@ impl<'a> Search<'a> {
         mut limit: i64,
         query: Query<T>,
     ) -> Result<(Vec<T>, ConsumerNames), Error> {
-        let (mut connection, store) = (self.service.connection().await?, &*self.service.store);
+        let mut connection = self.service.connection().await?;
+        let store = &*self.service.store;
         let read = async {
             let names = use_stored_name(self.service, &mut *connection, &mut self.criteria).await?;
             self.step = u32::try_from(limit).unwrap_or(MAX_STEP).min(MAX_STEP);
@@ -148,7 +151,8 @@ impl<'a> Search<'a> {
             return Ok(None);
         };
         let store = &*self.service.store;
-        let (mut best, mut furthest) = (Vec::new(), after);
+        let mut best = Vec::new();
+        let mut furthest = after;
         for lookup in self.criteria.lookups() {
             let mut end = i64::MAX;
             if lookup.is_scan() && self.steps_left.is_some() {

@@ -10,7 +10,7 @@
 //! use outbox_runtime::incidents::{IncidentKind, Resolution};
 //! use outbox_runtime::operations::{Mode, Operations};
 //!
-//! async fn repair(outbox: &dyn Operations) -> Result<(), Box<dyn std::error::Error>> {
+//! async fn repair(outbox: &Operations) -> Result<(), Box<dyn std::error::Error>> {
 //!     for incident in outbox.status().await?.incidents {
 //!         println!("{}: {}", incident.kind, incident.detail);
 //!     }
@@ -22,11 +22,9 @@
 //
 // `coordination/incidents/` detects and stores them.
 
-mod error;
 mod open;
 mod resolve;
 
 pub use crate::coordination::incidents::{IncidentKind, Resolution};
-pub use error::IncidentError;
 pub use open::Incident;
 pub use resolve::Resolved;

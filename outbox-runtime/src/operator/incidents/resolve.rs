@@ -1,13 +1,14 @@
 //! What operators do about incidents.
 
+use std::str::FromStr;
+
 use serde::Serialize;
 
-use super::error::IncidentError;
 use super::open::Incident;
 use crate::coordination::incidents::{IncidentKind, Replay, Resolution};
 use crate::operator::inspect::text::option;
 use crate::operator::mode::Mode;
-use crate::service::Service;
+use crate::operator::operations::{OperationError, Operations};
 use crate::store::{BrokerKind, Error, NoteRow, Session, Signal};
 
 const RESOLVING: &str = "resolving an incident";
@@ -25,23 +26,30 @@ pub struct Resolved {
     pub old_up_to: Option<i64>,
 }
 
-impl Service {
-    pub(crate) async fn resolve_incident(
+impl Operations {
+    /// Ends an [incident](crate::incidents) in one transaction. Fails if no such incident is open, or if its cause is
+    /// still there.
+    ///
+    /// After reused ids, a backfill publishes the outbox from its start, in the order of its ids. After a replaced
+    /// slot, it copies the unconfirmed events to the end of the outbox, so they arrive after newer ones. After a
+    /// replay, the consumers apply the decision to its messages, in their order.
+    pub async fn resolve_incident(
         &self,
         kind: IncidentKind,
         resolution: Resolution,
         mode: Mode,
-    ) -> Result<Resolved, IncidentError> {
+    ) -> Result<Resolved, OperationError> {
         let Mode::Apply(note) = mode else {
-            let mut connection = self.connection().await?;
+            let mut connection = self.service.connection().await?;
             return Ok(self
                 .plan_resolution(&mut *connection, kind, resolution)
                 .await?
                 .report);
         };
         let failed = |source| Error::database(RESOLVING)(source);
-        let mut transaction = self.begin_with_lock_timeout().await?;
-        let (connection, store) = (transaction.connection(), &*self.store);
+        let mut transaction = self.service.begin_with_lock_timeout().await?;
+        let connection = transaction.connection();
+        let store = &*self.service.store;
         match kind {
             IncidentKind::Replay => store.add_failure_codes(connection).await,
             IncidentKind::ChangedBroker => Ok(()),
@@ -59,7 +67,9 @@ impl Service {
         }
         .map_err(failed)?;
         for id in &plan.replays {
-            let decided = Replay(id).decide(self, connection, resolution).await;
+            let decided = Replay(id)
+                .decide(&self.service, connection, resolution)
+                .await;
             decided.map_err(failed)?;
         }
         store
@@ -70,7 +80,7 @@ impl Service {
         let reason = format!("{} ({kind}, {} events)", note.reason(), plan.report.events);
         let row = NoteRow {
             reason: &reason,
-            ..note.row(self.clock.new_id())
+            ..note.row(self.service.clock.new_id())
         };
         store
             .add_note(connection, action, "", row)
@@ -84,9 +94,9 @@ impl Service {
             action,
             "an operator resolved an incident"
         );
-        self.signal_now(Signal::Released).await;
-        self.signal_now(Signal::Consumers).await;
-        self.signal_now(Signal::Parked).await;
+        self.service.signal_now(Signal::Released).await;
+        self.service.signal_now(Signal::Consumers).await;
+        self.service.signal_now(Signal::Parked).await;
         Ok(plan.report)
     }
 
@@ -95,8 +105,9 @@ impl Service {
         connection: &mut dyn Session,
         kind: IncidentKind,
         resolution: Resolution,
-    ) -> Result<Plan, IncidentError> {
-        let (failed, store) = (|source| Error::database(RESOLVING)(source), &*self.store);
+    ) -> Result<Plan, OperationError> {
+        let failed = |source| Error::database(RESOLVING)(source);
+        let store = &*self.service.store;
         let is_decision = matches!(resolution, Resolution::Handle | Resolution::Drop);
         let fits = match kind {
             IncidentKind::Replay => is_decision,
@@ -104,15 +115,17 @@ impl Service {
             _ => !is_decision,
         };
         if !fits {
-            let remedy = kind.remedy_with(&option("--service", self.name()));
-            return Err(IncidentError::WrongResolution { kind, remedy });
+            let remedy = kind.remedy_with(&option("--service", self.service.name()));
+            return Err(OperationError::Invalid(format!(
+                "this action does not resolve the incident `{kind}`; {remedy}"
+            )));
         }
         if kind == IncidentKind::ChangedBroker {
             return self.plan_return(connection).await;
         }
         if is_decision {
-            let held = self.held_replays(connection, i64::MAX).await;
-            let held = held.map_err(failed)?.ok_or(IncidentError::NotOpen(kind))?;
+            let held = self.service.held_replays(connection, i64::MAX).await;
+            let held = held.map_err(failed)?.ok_or_else(|| not_open(kind))?;
             return Ok(Plan {
                 report: Resolved {
                     incident: held.incident,
@@ -124,14 +137,19 @@ impl Service {
                 replays: held.ids,
             });
         }
-        let open = self.open_incidents(connection).await.map_err(failed)?;
+        let open = self
+            .service
+            .open_incidents(connection)
+            .await
+            .map_err(failed)?;
         let incident = open.into_iter().find(|incident| incident.kind == kind);
-        let incident = incident.ok_or(IncidentError::NotOpen(kind))?;
-        let row = self.read_incident(connection, kind).await?;
+        let incident = incident.ok_or_else(|| not_open(kind))?;
+        let row = self.service.read_incident(connection, kind).await?;
         let after = match (kind, resolution) {
             (IncidentKind::LostCommits, Resolution::Accept) => i64::MAX,
             (IncidentKind::LostCommits | IncidentKind::Replay | IncidentKind::ChangedBroker, _) => {
-                return Err(IncidentError::NoBackfill);
+                let text = "lost commits have no backfill; repair them with `outbox reconcile` and `outbox republish`, then accept";
+                return Err(OperationError::Invalid(text.to_owned()));
             }
             (_, Resolution::BackfillAfter(id)) => id.max(0),
             (IncidentKind::ReusedIds, _) => 0,
@@ -157,26 +175,27 @@ impl Service {
     }
 
     /// A return from a broker can also be confirmed before the new instances start, or after an older release has made it.
-    async fn plan_return(&self, connection: &mut dyn Session) -> Result<Plan, IncidentError> {
-        let (failed, store) = (|source| Error::database(RESOLVING)(source), &*self.store);
+    async fn plan_return(&self, connection: &mut dyn Session) -> Result<Plan, OperationError> {
+        let failed = |source| Error::database(RESOLVING)(source);
+        let store = &*self.service.store;
         let stored = store.stored_broker(connection).await.map_err(failed)?;
         if stored.is_some_and(BrokerKind::is_external) {
             if store.count_relays(connection).await.map_err(failed)?.1 > 0 {
-                return Err(IncidentError::NotRepaired {
-                    problem: "a relay still publishes events".to_owned(),
-                    remedy: "stop the instances that have the broker".to_owned(),
-                });
+                return Err(not_repaired(
+                    "a relay still publishes events",
+                    "stop the instances that have the broker",
+                ));
             }
             // They are below the positions, so no reader would get them.
             let parked = store.parked_summary(connection, 1).await.map_err(failed)?;
             if parked.iter().any(|one| one.consumer.is_none()) {
-                return Err(IncidentError::NotRepaired {
-                    problem: "the relay has parked events".to_owned(),
-                    remedy: "publish them with the former broker, or discard them".to_owned(),
-                });
+                return Err(not_repaired(
+                    "the relay has parked events",
+                    "publish them with the former broker, or discard them",
+                ));
             }
         } else if store.routing(connection).await.map_err(failed)?.is_none() {
-            return Err(IncidentError::NotOpen(IncidentKind::ChangedBroker));
+            return Err(not_open(IncidentKind::ChangedBroker));
         }
         Ok(Plan {
             report: Resolved {
@@ -196,18 +215,18 @@ impl Service {
         connection: &mut dyn Session,
         kind: IncidentKind,
         last_seen: &str,
-    ) -> Result<(), IncidentError> {
+    ) -> Result<(), OperationError> {
         let found = match kind {
             IncidentKind::LostCommits | IncidentKind::Replay | IncidentKind::ChangedBroker => None,
             IncidentKind::ReusedIds => {
-                let settings = self.store.unsafe_settings(connection).await;
+                let settings = self.service.store.unsafe_settings(connection).await;
                 let mut settings = settings.map_err(Error::database(RESOLVING))?.into_iter();
                 let critical = settings.find(|setting| setting.is_critical);
                 critical.map(|setting| (setting.problem, setting.remedy))
             }
             IncidentKind::ReplacedSlot => {
                 let slot = last_seen.split(' ').next().unwrap_or_default();
-                let state = self.store.replication(connection, slot).await?;
+                let state = self.service.store.replication(connection, slot).await?;
                 let is_missing =
                     !slot.is_empty() && state.is_some_and(|state| state.confirmed.is_none());
                 let problem = format!("the replication slot `{slot}` is missing or invalid");
@@ -215,7 +234,7 @@ impl Service {
             }
         };
         found.map_or(Ok(()), |(problem, remedy)| {
-            Err(IncidentError::NotRepaired { problem, remedy })
+            Err(not_repaired(&problem, &remedy))
         })
     }
 }
@@ -228,4 +247,26 @@ struct Plan {
     last_id: i64,
     /// The ids of the replays to decide about.
     replays: Vec<String>,
+}
+
+fn not_open(kind: IncidentKind) -> OperationError {
+    OperationError::NotFound(format!(
+        "no incident `{kind}` is open; `outbox status` lists the open ones"
+    ))
+}
+
+fn not_repaired(problem: &str, remedy: &str) -> OperationError {
+    OperationError::Refused(format!("{problem}; first: {remedy}"))
+}
+
+/// Also accepts upper case, and `-` instead of `_`.
+impl FromStr for IncidentKind {
+    type Err = OperationError;
+
+    fn from_str(text: &str) -> Result<Self, OperationError> {
+        const UNKNOWN: &str = "unknown kind of incident; use reused_ids, replaced_slot, lost_commits, replay or changed_broker";
+        let name = text.trim().to_ascii_lowercase().replace('-', "_");
+        let found = Self::ALL.into_iter().find(|kind| kind.as_str() == name);
+        found.ok_or_else(|| OperationError::Invalid(UNKNOWN.to_owned()))
+    }
 }

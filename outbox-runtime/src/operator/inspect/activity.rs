@@ -8,7 +8,7 @@ use time::OffsetDateTime;
 
 use super::consumer_activity::{ConsumerActivity, add_consumers};
 use crate::domain::SHARDS;
-use crate::service::Service;
+use crate::operator::operations::Operations;
 use crate::store::{
     Error, JournalInterval, Probe, Session, SqlResult, from_millis, millis_of_time, time_of_millis,
 };
@@ -66,8 +66,10 @@ struct Progress {
     stuck: u64,
 }
 
-impl Service {
-    pub(crate) async fn activity(
+impl Operations {
+    /// Estimates backlog, delay and throughput at `points` times, 1 to 1,000, in the last `window`, 1 second to 366 days.
+    /// The oldest point is first, and the last one is the present. [`ActivityPoint`] has the limits of the estimate.
+    pub async fn activity(
         &self,
         window: Duration,
         points: u32,
@@ -75,7 +77,7 @@ impl Service {
         Error::check_range("points", points.into(), MAX_POINTS)?;
         Error::check_range("window in seconds", window.as_secs(), MAX_WINDOW_SECONDS)?;
         let step = i64::try_from((window / points).as_millis()).unwrap_or_default();
-        let mut connection = self.connection().await?;
+        let mut connection = self.service.connection().await?;
         let activity = self.read_activity(&mut *connection, step, points).await;
         activity.map_err(Error::database("reading the relay's activity"))
     }
@@ -87,7 +89,7 @@ impl Service {
         step: i64,
         points: u32,
     ) -> SqlResult<Vec<ActivityPoint>> {
-        let store = &*self.store;
+        let store = &*self.service.store;
         // The time is first: events up to it that are no longer pending are then in the journal.
         let now = millis_of_time(store.current_time(connection).await?);
         let backlog = store.backlog(connection, MAX_BACKLOG).await?;

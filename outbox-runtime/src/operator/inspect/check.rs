@@ -5,7 +5,8 @@ use serde::Serialize;
 use super::Finding;
 use super::text::option;
 use crate::domain::SHARDS;
-use crate::service::{Service, store_read};
+use crate::operator::operations::Operations;
+use crate::service::store_read;
 use crate::store::{BrokerKind, Error, FindingRow, from_millis};
 
 /// A larger difference between the clocks is a finding.
@@ -44,10 +45,14 @@ pub struct TableSize {
     pub bytes: u64,
 }
 
-impl Service {
-    pub(crate) async fn check_database(&self) -> Result<DatabaseCheck, Error> {
+impl Operations {
+    /// Checks the schema, the privileges of the pool's role, the server's settings and its clock. It also works
+    /// without the tables, and without privileges.
+    ///
+    /// Cancel safe: its only write is one transaction, which stores an [incident](crate::incidents) of reused ids.
+    pub async fn check_database(&self) -> Result<DatabaseCheck, Error> {
         let mut check = DatabaseCheck::default();
-        if !self.store.keeps_prepared_statements().await? {
+        if !self.service.store.keeps_prepared_statements().await? {
             check.findings.push(Finding::critical(
                 "pooler",
                 "a connection pooler loses prepared statements",
@@ -56,7 +61,7 @@ impl Service {
             return Ok(check);
         }
         // The other checks can fail on such a server.
-        match self.store.check_version().await {
+        match self.service.store.check_version().await {
             Err(Error::UnsupportedDatabase { engine }) => {
                 let problem =
                     format!("{engine} is not supported, because the relay can skip events on it");
@@ -87,24 +92,28 @@ impl Service {
 
     /// Checks what needs the tables.
     async fn check_contents(&self, check: &mut DatabaseCheck) -> Result<(), Error> {
-        let mut findings = self.unsafe_settings().await?;
-        self.try_to_store_reused_ids().await;
-        check.retention = self.stored_retention().await?.map(|one| one.to_string());
-        check.broker = self.stored_broker().await?.map(BrokerKind::as_str);
-        let standbys = store_read!(self, CHECKING, check_standbys())?;
+        let mut findings = self.service.unsafe_settings().await?;
+        self.service.try_to_store_reused_ids().await;
+        check.retention = self
+            .service
+            .stored_retention()
+            .await?
+            .map(|one| one.to_string());
+        check.broker = self.service.stored_broker().await?.map(BrokerKind::as_str);
+        let standbys = store_read!(self.service, CHECKING, check_standbys())?;
         findings.extend(standbys);
         check.findings.extend(findings.into_iter().map(finding));
         Ok(())
     }
 
     async fn check_clock(&self, check: &mut DatabaseCheck) -> Result<(), Error> {
-        let mut connection = self.connection().await?;
-        let before = self.clock.now();
-        let info = self.store.server_info(&mut *connection).await;
+        let mut connection = self.service.connection().await?;
+        let before = self.service.clock.now();
+        let info = self.service.store.server_info(&mut *connection).await;
         let (version, millis) = info.map_err(Error::database(CHECKING))?;
         let time = SystemTime::UNIX_EPOCH + from_millis(millis);
         // The duration of the query does not count.
-        let ahead = time.duration_since(self.clock.now());
+        let ahead = time.duration_since(self.service.clock.now());
         let offset = ahead.or(before.duration_since(time)).unwrap_or_default();
         if offset > MAX_CLOCK_OFFSET {
             check.findings.push(Finding::warning(
@@ -113,18 +122,18 @@ impl Service {
                 "synchronize both with NTP",
             ));
         }
-        check.server = Some(format!("{} {version}", self.store.database_name()));
+        check.server = Some(format!("{} {version}", self.service.store.database_name()));
         check.clock_offset = Some(offset);
         Ok(())
     }
 
     /// Checks what needs no privileges. Returns the missing tables, views and indexes.
     async fn check_catalogs(&self, check: &mut DatabaseCheck) -> Result<Vec<String>, Error> {
-        let mut objects = self.store.created_objects();
-        let mut findings = store_read!(self, CHECKING, check_server(&objects))?;
-        findings.extend(store_read!(self, CHECKING, probe_privileges())?);
+        let mut objects = self.service.store.created_objects();
+        let mut findings = store_read!(self.service, CHECKING, check_server(&objects))?;
+        findings.extend(store_read!(self.service, CHECKING, probe_privileges())?);
         check.findings.extend(findings.into_iter().map(finding));
-        for (name, rows, bytes) in store_read!(self, CHECKING, find_objects(&objects))? {
+        for (name, rows, bytes) in store_read!(self.service, CHECKING, find_objects(&objects))? {
             objects.retain(|object| *object != name);
             check.tables.extend(bytes.map(|bytes| TableSize {
                 name,
@@ -136,8 +145,11 @@ impl Service {
     }
 
     async fn check_schema(&self, missing: &[String]) -> Result<Option<Finding>, Error> {
-        let migrate = format!("outbox migrate {}", option("--service", self.name()));
-        let (code, problem, remedy) = match self.store.check_migrations().await {
+        let migrate = format!(
+            "outbox migrate {}",
+            option("--service", self.service.name())
+        );
+        let (code, problem, remedy) = match self.service.store.check_migrations().await {
             Ok(()) if missing.is_empty() => return self.check_shards().await,
             Ok(()) => (
                 "missing_objects",
@@ -162,7 +174,7 @@ impl Service {
             ),
             Err(Error::DatabaseTooOld { found, oldest, .. }) => (
                 "version",
-                format!("{} {found} is too old", self.store.database_name()),
+                format!("{} {found} is too old", self.service.store.database_name()),
                 format!("upgrade it to {oldest} or newer"),
             ),
             Err(error) => return Err(error),
@@ -171,10 +183,10 @@ impl Service {
     }
 
     async fn check_shards(&self) -> Result<Option<Finding>, Error> {
-        let shards = store_read!(self, CHECKING, list_shards())?;
+        let shards = store_read!(self.service, CHECKING, list_shards())?;
         let is_missing = |number: &i16| shards.iter().all(|(shard, ..)| shard != number);
         let missing: Vec<_> = (0..SHARDS.cast_signed()).filter(is_missing).collect();
-        let table = self.names().qualified("outbox_shard");
+        let table = self.service.names().qualified("outbox_shard");
         Ok((!missing.is_empty()).then(|| Finding::critical(
             "missing_shards",
             format!("the shards {missing:?} are missing, so their events are not published"),

@@ -14,7 +14,7 @@ pub use self::details::EventDetails;
 pub(crate) use self::search::{EventSearch, FoundEvents, end_of_window, time_in};
 use super::PublishState;
 use crate::domain::MessageId;
-use crate::service::Service;
+use crate::operator::operations::Operations;
 use crate::store::{Error, EventConditions, FlowEvent};
 
 /// Maximum number of events in a page.
@@ -148,8 +148,12 @@ impl fmt::Display for SearchLimit {
     }
 }
 
-impl Service {
-    pub(crate) async fn list_events(
+impl Operations {
+    /// Lists events without their payloads, the last written first. `limit` is their maximum number, 1 to 1,000.
+    ///
+    /// A page reads at most 100,000 events for a condition without an index. It can then be short or empty although it
+    /// has a [`next`](EventPage::next) one.
+    pub async fn list_events(
         &self,
         filter: &EventFilter,
         after: Option<&EventCursor>,
@@ -168,12 +172,12 @@ impl Service {
             below: after.map_or(i64::MAX, |cursor| cursor.0),
             limit,
         };
-        let found = search.run(self).await?;
+        let found = search.run(&self.service).await?;
         Ok(EventPage {
             events: found.events.into_iter().map(EventSummary::new).collect(),
             next: found.next.map(EventCursor),
             search_limit: found.is_partial.then(|| SearchLimit {
-                service: self.name().to_owned(),
+                service: self.service.name().to_owned(),
                 problem: "Older events were not searched; the next page continues with them."
                     .to_owned(),
                 create_index: found.create_index,

@@ -47,7 +47,11 @@ impl Finding {
         };
         match &reason.critical_code {
             Some(code) => Self::critical(code, problem, remedy),
-            None => Self::warning("degraded", problem, remedy),
+            None => Self::warning(
+                reason.warning_code.as_deref().unwrap_or("degraded"),
+                problem,
+                remedy,
+            ),
         }
     }
 }

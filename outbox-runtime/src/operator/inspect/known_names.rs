@@ -1,7 +1,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::text::nearest;
-use crate::service::{Service, store_read};
+use crate::operator::operations::Operations;
+use crate::service::store_read;
 use crate::store::{Error, RELAY};
 
 /// With more known names, an explanation does not list them.
@@ -76,10 +77,12 @@ impl KnownNames {
     }
 }
 
-impl Service {
-    pub(crate) async fn known_names(&self) -> Result<KnownNames, Error> {
+impl Operations {
+    /// Reads the names of all handlers, and those in the newest 1,000 events, parked messages and notes, and in 1,000
+    /// sagas.
+    pub async fn known_names(&self) -> Result<KnownNames, Error> {
         const READING: &str = "reading the known names";
-        let list = store_read!(self, READING, consumer_list())?;
+        let list = store_read!(self.service, READING, consumer_list())?;
         let mut known = KnownNames::default();
         known.add(NameKind::Consumer, RELAY);
         for key in list.handlers.iter().map(|handler| &handler.key) {
@@ -87,7 +90,7 @@ impl Service {
             known.add(NameKind::Consumer, list.names.shown(&key.consumer));
             known.add(NameKind::EventType, &key.event_type);
         }
-        for (kind, name) in store_read!(self, READING, recent_names())? {
+        for (kind, name) in store_read!(self.service, READING, recent_names())? {
             match kind.as_str() {
                 "consumer" => known.add(NameKind::Consumer, list.names.shown(&name)),
                 "saga" => known.add(NameKind::Saga, list.names.shown(&name)),

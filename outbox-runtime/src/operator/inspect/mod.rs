@@ -40,11 +40,11 @@ pub use pause::Pause;
 pub use readers::ReaderStatus;
 pub use services::{
     AggregateHistory, ConsumerTotals, DeliveryState, EventDelivery, EventTotals, FoundBy,
-    MissingEvent, ProblemKind, PublishState, Reconciliation, Repair, ServiceError, Services, Trace,
-    TraceProblem, TraceStep, TracedCall, TracedSaga, UnreachableService,
+    MissingEvent, ProblemKind, PublishState, Reconciliation, Repair, Services, Trace, TraceProblem,
+    TraceStep, TracedCall, TracedSaga, UnreachableService,
 };
 #[cfg(feature = "contracts")]
-pub use services::{ContractCheck, ContractCheckError, PayloadCounts};
+pub use services::{ContractCheck, PayloadCounts};
 pub use status::{CallCounts, InstanceStatus, RelayStatus, ShardStatus, Status};
 pub use subscribers::SubscriberStatus;
 

@@ -18,15 +18,13 @@ mod repairs;
 mod trace;
 mod tracer;
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use serde::Serialize;
 
 #[cfg(feature = "contracts")]
-pub use self::contracts::{ContractCheck, ContractCheckError, PayloadCounts};
+pub use self::contracts::{ContractCheck, PayloadCounts};
 use self::database::Database;
-pub use self::database::ServiceError;
 pub use self::delivery::{DeliveryState, EventDelivery, PublishState, TracedCall};
 pub use self::locate::FoundBy;
 pub use self::other_processes::AggregateHistory;
@@ -89,15 +87,16 @@ impl Services {
     }
 
     /// Adds a service, or replaces the one with this name.
-    pub fn add(&mut self, name: impl Into<String>, outbox: Arc<dyn Operations>) {
-        let (name, reader) = (name.into(), outbox.__service().clone());
+    pub fn add(&mut self, name: impl Into<String>, operations: Operations) {
+        let name = name.into();
         self.databases.retain(|other| other.name != name);
-        self.databases.push(Database { name, reader });
+        self.databases.push(Database { name, operations });
     }
 
     /// Adds a service without a connection, so that the results name it.
     pub fn add_unreachable(&mut self, name: impl Into<String>, error: impl Into<String>) {
-        let (service, error) = (name.into(), error.into());
+        let service = name.into();
+        let error = error.into();
         self.unreachable.push(UnreachableService { service, error });
     }
 }

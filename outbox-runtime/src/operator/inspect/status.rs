@@ -12,6 +12,7 @@ use crate::health::HealthReason;
 use crate::operator::dead_letters::FinalCause;
 use crate::operator::external_calls::UnsettledCall;
 use crate::operator::incidents::Incident;
+use crate::operator::operations::Operations;
 use crate::saga::counts::SagaCount;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::service::Service;
@@ -175,26 +176,35 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// Cancel safe. Its only write is one transaction, which stores an [incident](crate::incidents) of reused ids.
     pub async fn status(&self) -> Result<Status, Error> {
-        self.inner.status().await
+        self.operations().status().await
     }
 }
 
-impl Service {
-    pub(crate) async fn status(&self) -> Result<Status, Error> {
-        let mut status = self.short_status().await?;
+impl Operations {
+    /// See [`Outbox::status`].
+    pub async fn status(&self) -> Result<Status, Error> {
+        let mut status = self.service.short_status().await?;
         if status.consumers.iter().any(|one| one.parked.total > 0) {
-            for job in self.oldest_parked(Status::MAX_COUNTED as u32).await? {
+            for job in self
+                .service
+                .oldest_parked(Status::MAX_COUNTED as u32)
+                .await?
+            {
                 let mut consumers = status.consumers.iter_mut();
                 if let Some(own) = consumers.find(|one| job.consumer.as_ref() == Some(&one.name)) {
                     *own.conditions.entry(job.condition).or_default() += 1;
                 }
             }
         }
-        let mut connection = self.connection().await?;
-        let jobs = status.read_jobs(&*self.store, &mut *connection).await;
+        let mut connection = self.service.connection().await?;
+        let jobs = status
+            .read_jobs(&*self.service.store, &mut *connection)
+            .await;
         jobs.map(|()| status).map_err(Error::database(READING))
     }
+}
 
+impl Service {
     /// Leaves out the conditions, the queues and the final failures of jobs. No metric needs them, and each
     /// instance samples the status.
     pub(crate) async fn short_status(&self) -> Result<Status, Error> {
@@ -211,7 +221,8 @@ impl Service {
     }
 
     async fn read_status(&self, connection: &mut dyn Session) -> Result<Status, sqlx::Error> {
-        let (store, most) = (&*self.store, Status::MAX_COUNTED.cast_signed());
+        let store = &*self.store;
+        let most = Status::MAX_COUNTED.cast_signed();
         let read_at = store.current_time(connection).await?;
         let backlog = store.backlog(connection, MAX_BACKLOG).await?;
         let rates = store.rates(connection).await?;

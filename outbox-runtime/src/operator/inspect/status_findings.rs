@@ -128,7 +128,8 @@ impl Status {
         } else {
             "if the delay does not fall, start more instances or speed up the handlers".to_owned()
         };
-        let (name, delay) = (&consumer.name, duration(consumer.delay));
+        let name = &consumer.name;
+        let delay = duration(consumer.delay);
         let mut problem = format!("{name} is {delay} late");
         if let Some(cause) = self.backlog_of_other(consumer, max_age) {
             problem = format!("{problem}, {cause}");
@@ -184,7 +185,8 @@ impl Status {
     }
 
     fn reader_finding(&self, reader: &ReaderStatus, max_age: Duration) -> Finding {
-        let (name, options) = (reader.name(), option("--service", &self.service));
+        let name = reader.name();
+        let options = option("--service", &self.service);
         let (state, remedy) = match reader.is_running {
             true if self.group.as_ref() == Some(&reader.group) => {
                 ("is slow", "see the delay of each consumer".to_owned())
@@ -260,8 +262,10 @@ impl Status {
     }
 
     fn pause_finding(&self, consumer: &ConsumerStatus) -> Option<Finding> {
-        let (name, pause) = (&consumer.name, consumer.paused.as_ref()?);
-        let (operator, reason) = (&pause.operator, &pause.reason);
+        let name = &consumer.name;
+        let pause = consumer.paused.as_ref()?;
+        let operator = &pause.operator;
+        let reason = &pause.reason;
         let waiting = count(waiting(consumer.parked.total, consumer.parked.dead));
         let mut parts = vec![format!(
             "{name} is paused by {operator} ({reason}), and {waiting} message(s) wait"

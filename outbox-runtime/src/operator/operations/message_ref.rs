@@ -2,8 +2,9 @@ use std::fmt;
 
 use super::Operations;
 use crate::domain::MessageId;
-use crate::operator::dead_letters::{DeadLetterError, ParkedFilter, ParkedId, ParkedState};
+use crate::operator::dead_letters::{ParkedFilter, ParkedId, ParkedState};
 use crate::operator::inspect::text::is_invisible;
+use crate::operator::operations::OperationError;
 
 /// Maximum number of consumers for which a message is found.
 const MAX_CONSUMERS: u32 = 1_000;
@@ -44,14 +45,11 @@ impl MessageRef {
     /// even if it is repeated.
     ///
     /// # Errors
-    /// [`DeadLetterError`] if the database fails.
+    /// [`OperationError`] if the database fails.
     ///
     /// # Cancel safety
     /// Cancel safe: it changes nothing.
-    pub async fn parked_ids(
-        self,
-        outbox: &dyn Operations,
-    ) -> Result<Vec<ParkedId>, DeadLetterError> {
+    pub async fn parked_ids(self, outbox: &Operations) -> Result<Vec<ParkedId>, OperationError> {
         let filter = match self {
             Self::Number(number) => return Ok(vec![ParkedId::new(number)]),
             Self::Id(id) => ParkedFilter::new().states(ParkedState::ALL).message_id(id),

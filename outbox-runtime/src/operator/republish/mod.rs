@@ -25,13 +25,14 @@
 //! after its compensation is an example. [`Republished::passed`] counts them, and [`Republish::skip_passed`] leaves them
 //! out. Don't use it for a handler with `gap = wait`, whose stream waits for them.
 
-mod error;
 mod plan;
 mod report;
 mod request;
 mod run;
 
-pub use error::RepublishError;
 pub use report::Republished;
 pub use request::RepublishRequest;
 pub use run::Republish;
+
+/// The error of a [`Republish`].
+pub type RepublishError = crate::operations::OperationError;

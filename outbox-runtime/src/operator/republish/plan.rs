@@ -5,8 +5,8 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use super::error::RepublishError;
-use super::run::{READING, RepublishState};
+use super::run::{READING, Republish};
+use crate::operator::operations::OperationError;
 use crate::operator::reader::Received;
 use crate::service::{Service, store_read};
 use crate::store::{Error, EventCriteria, FoundEvent};
@@ -32,12 +32,13 @@ pub(super) struct Plan {
 /// The log ids of the events that the consumer lacks, in their order, by aggregate.
 type Lacking = HashMap<(String, String), Vec<i64>>;
 
-impl RepublishState {
+impl Republish {
     /// Plans the run for the selected events with log ids above `after`, up to `last`.
-    pub(super) async fn plan(&self, mut after: i64, last: i64) -> Result<Plan, RepublishError> {
+    pub(super) async fn plan(&self, mut after: i64, last: i64) -> Result<Plan, OperationError> {
         let criteria = self.handled_events().await?;
         let inbox = self.consumer_inbox().await?;
-        let (mut plan, mut lacking) = (Plan::default(), Lacking::new());
+        let mut plan = Plan::default();
+        let mut lacking = Lacking::new();
         plan.inbox_unknown = inbox.is_none();
         while after < last {
             let mut page = self.next_page(&criteria, &mut after, last, PAGE).await?;

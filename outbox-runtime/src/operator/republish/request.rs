@@ -2,13 +2,12 @@ use std::ops::RangeInclusive;
 
 use time::OffsetDateTime;
 
-use super::error::RepublishError;
 use super::report::Republished;
-use super::run::RepublishState;
+use super::run::Republish;
 use crate::operator::mode::Mode;
-use crate::service::Service;
+use crate::operator::operations::{OperationError, Operations};
 
-/// The options of a [`Republish`](super::Republish) without its database, for
+/// The options of a [`Republish`](super::Republish) as a value, for
 /// [`Operations::republish`](crate::operations::Operations::republish).
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
@@ -52,20 +51,27 @@ impl RepublishRequest {
             dry_run_limit: u64::MAX,
         }
     }
+}
 
-    pub(crate) async fn change(
-        &mut self,
-        service: &Service,
-        other_inboxes: Vec<Service>,
+impl Operations {
+    /// Publishes events again, see [`Outbox::republish`](crate::Outbox::republish). `progress` receives the totals after each
+    /// chunk.
+    ///
+    /// `others` are the services among which to find the [inbox](Republish::with_inbox_of) of another group. A dry run
+    /// limits `request.positions` to the existing events, so that the real run leaves out later ones.
+    pub async fn republish(
+        &self,
+        request: &mut RepublishRequest,
+        others: &[Self],
         mode: Mode,
         progress: &mut (dyn FnMut(Republished) + Send),
-    ) -> Result<Republished, RepublishError> {
-        let mut run = RepublishState::new(service, self);
-        run.other_inboxes = other_inboxes;
+    ) -> Result<Republished, OperationError> {
+        let mut run = Republish::new(&self.service, request);
+        run.other_inboxes = others.iter().map(|other| other.service.clone()).collect();
         let Mode::Apply(note) = mode else {
             (_, run.up_to) = run.existing_events().await?;
-            self.positions = *self.positions.start()..=run.up_to;
-            return run.dry_run_newest(self.dry_run_limit).await;
+            request.positions = *request.positions.start()..=run.up_to;
+            return run.dry_run_newest(request.dry_run_limit).await;
         };
         let mut totals = Republished::default();
         while let Some(so_far) = run.next_chunk(&note).await? {

@@ -1,16 +1,15 @@
 use std::collections::{BTreeMap, BTreeSet};
-use std::marker::PhantomData;
 use std::ops::{Bound, RangeBounds};
 use std::sync::OnceLock;
 
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::error::RepublishError;
 use super::report::Republished;
 use super::request::RepublishRequest;
 use crate::domain::{REPEATED_EFFECTS, REPUBLISH_RUN, REPUBLISHED_FOR, REPUBLISHED_GROUP};
 use crate::operator::note::Note;
+use crate::operator::operations::OperationError;
 use crate::service::{Service, store_read};
 use crate::store::{Backend, Error, EventCriteria, EventRequest, EventsToCopy, FoundEvent, Signal};
 use crate::unit_of_work::Outbox;
@@ -48,14 +47,7 @@ pub(super) const READING: &str = "reading events to republish";
 /// ```
 #[derive(Debug)]
 #[must_use = "a `Republish` does nothing until you call `finish` or `next_chunk`"]
-pub struct Republish<DB: Backend> {
-    state: RepublishState,
-    database: PhantomData<fn() -> DB>,
-}
-
-/// A [`Republish`] without the type of its database.
-#[derive(Debug)]
-pub(crate) struct RepublishState {
+pub struct Republish {
     pub(super) service: Service,
     pub(super) consumer: String,
     /// Its name in the tables, once that was read. It stays empty for a consumer of another service.
@@ -83,20 +75,16 @@ impl<DB: Backend> Outbox<DB> {
     /// [`republish`](crate::republish).
     ///
     /// Choose the events with the methods of [`Republish`], and call [`Republish::finish`].
-    pub fn republish(&self, consumer: impl Into<String>) -> Republish<DB> {
-        let state = RepublishState::new(&self.inner, &RepublishRequest::new(consumer));
-        Republish {
-            state,
-            database: PhantomData,
-        }
+    pub fn republish(&self, consumer: impl Into<String>) -> Republish {
+        Republish::new(&self.inner, &RepublishRequest::new(consumer))
     }
 }
 
-impl<DB: Backend> Republish<DB> {
+impl Republish {
     /// Only events of these types. Types that the consumer does not handle are left out, unless it belongs to another
     /// service.
     pub fn event_types(mut self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
-        self.state.criteria.event_types = Some(names.into_iter().map(Into::into).collect());
+        self.criteria.event_types = Some(names.into_iter().map(Into::into).collect());
         self
     }
 
@@ -106,26 +94,26 @@ impl<DB: Backend> Republish<DB> {
         aggregate_type: impl Into<String>,
         aggregate_id: impl Into<String>,
     ) -> Self {
-        self.state.criteria.aggregate_type = Some(aggregate_type.into());
-        self.state.criteria.aggregate_id = Some(aggregate_id.into());
+        self.criteria.aggregate_type = Some(aggregate_type.into());
+        self.criteria.aggregate_id = Some(aggregate_id.into());
         self
     }
 
     /// Only events that occurred at this time or later, by the database's clock.
     pub fn since(mut self, time: impl Into<OffsetDateTime>) -> Self {
-        self.state.criteria.since = Some(time.into());
+        self.criteria.since = Some(time.into());
         self
     }
 
     /// Only events that occurred before this time, by the database's clock.
     pub fn before(mut self, time: impl Into<OffsetDateTime>) -> Self {
-        self.state.criteria.before = Some(time.into());
+        self.criteria.before = Some(time.into());
         self
     }
 
     /// Only events with these log ids: their ids in `outbox_message`.
     pub fn positions(mut self, positions: impl RangeBounds<i64>) -> Self {
-        (self.state.after, self.state.up_to) = after_and_up_to(&positions);
+        (self.after, self.up_to) = after_and_up_to(&positions);
         self
     }
 
@@ -136,7 +124,7 @@ impl<DB: Backend> Republish<DB> {
     /// inbox of the other service. So only events are refused that were discarded before they were published. The
     /// consumer makes events that it may have handled before dead letters.
     pub fn of_other_service(mut self, group: impl Into<String>) -> Self {
-        self.state.other_group = Some(group.into());
+        self.other_group = Some(group.into());
         self
     }
 
@@ -147,7 +135,7 @@ impl<DB: Backend> Republish<DB> {
     ///
     /// The consumer still skips [duplicates](Republished::duplicates): events whose keys are in its inbox.
     pub fn allow_repeated_effects(mut self) -> Self {
-        self.state.allows_repeated_effects = true;
+        self.allows_repeated_effects = true;
         self
     }
 
@@ -156,7 +144,7 @@ impl<DB: Backend> Republish<DB> {
     /// For a consumer of another service, also call [`with_inbox_of`](Self::with_inbox_of). Otherwise, only the newest
     /// event of each aggregate is republished.
     pub fn skip_passed(mut self) -> Self {
-        self.state.skips_passed = true;
+        self.skips_passed = true;
         self
     }
 
@@ -164,7 +152,7 @@ impl<DB: Backend> Republish<DB> {
     /// inbox shows which events are [duplicates](Republished::duplicates) or [passed](Republished::passed). It is only
     /// read.
     pub fn with_inbox_of<Other: Backend>(mut self, service: &Outbox<Other>) -> Self {
-        self.state.other_inboxes.push(service.inner.service.clone());
+        self.other_inboxes.push(service.inner.service.clone());
         self
     }
 
@@ -175,8 +163,8 @@ impl<DB: Backend> Republish<DB> {
     ///
     /// # Cancel safety
     /// Cancel safe: it only reads.
-    pub async fn dry_run(&self) -> Result<Republished, RepublishError> {
-        self.state.dry_run_newest(u64::MAX).await
+    pub async fn dry_run(&self) -> Result<Republished, OperationError> {
+        self.dry_run_newest(u64::MAX).await
     }
 
     /// Republishes the next events, up to 500, in one transaction. Returns the totals so far, and `None` when no
@@ -185,98 +173,13 @@ impl<DB: Backend> Republish<DB> {
     /// The note is stored in `outbox_operator_note` for each event.
     ///
     /// # Errors
-    /// [`RepublishError::UnknownConsumer`], or [`RepublishError::Store`] if the database fails. The next call repeats
+    /// [`OperationError::UnknownConsumer`], or [`OperationError::Store`] if the database fails. The next call repeats
     /// the failed chunk. If the connection was lost during its commit, its events may be published twice. The consumer
     /// recognises the duplicates.
     ///
     /// # Cancel safety
     /// Cancel safe: a chunk is committed as a whole or not at all, and the next call processes it again.
-    pub async fn next_chunk(&mut self, note: &Note) -> Result<Option<Republished>, RepublishError> {
-        self.state.next_chunk(note).await
-    }
-
-    /// Republishes all events.
-    ///
-    /// # Errors
-    /// The errors of [`next_chunk`](Self::next_chunk). Earlier chunks stay committed.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: each chunk is committed as a whole or not at all. A new run republishes the finished chunks again,
-    /// unless you pass the ids after them to [`positions`](Self::positions). The consumer recognises the duplicates.
-    pub async fn finish(mut self, note: &Note) -> Result<Republished, RepublishError> {
-        while self.state.next_chunk(note).await?.is_some() {}
-        Ok(self.state.so_far)
-    }
-}
-
-/// The position before the first one of a range, and its last one.
-fn after_and_up_to(positions: &impl RangeBounds<i64>) -> (i64, i64) {
-    let after = match positions.start_bound() {
-        Bound::Included(first) => first.saturating_sub(1),
-        Bound::Excluded(after) => *after,
-        Bound::Unbounded => i64::MIN,
-    };
-    match positions.end_bound() {
-        Bound::Included(last) => (after, *last),
-        Bound::Excluded(end) => (after, end.saturating_sub(1)),
-        Bound::Unbounded => (after, i64::MAX),
-    }
-}
-
-impl RepublishState {
-    pub(super) fn new(service: &Service, request: &RepublishRequest) -> Self {
-        let (aggregate_type, aggregate_id) = request.aggregate.clone().unzip();
-        let (after, up_to) = after_and_up_to(&request.positions);
-        Self {
-            service: service.clone(),
-            consumer: request.consumer.clone(),
-            stored_name: OnceLock::new(),
-            other_group: request.group.clone(),
-            other_inboxes: Vec::new(),
-            allows_repeated_effects: request.allow_repeated_effects,
-            skips_passed: request.skip_passed,
-            passed: None,
-            criteria: EventCriteria {
-                event_types: request.event_types.clone(),
-                aggregate_type,
-                aggregate_id,
-                aggregate_ids: None,
-                since: request.since,
-                before: request.before,
-            },
-            after,
-            up_to,
-            run: service.clock.new_id(),
-            so_far: Republished::default(),
-        }
-    }
-
-    pub(crate) async fn dry_run_newest(
-        &self,
-        positions: u64,
-    ) -> Result<Republished, RepublishError> {
-        let (start, last) = self.existing_events().await?;
-        let after = start.max(last.saturating_sub_unsigned(positions));
-        let plan = self.plan(after, last).await?;
-        let passed = plan.passed.len() as u64;
-        let skipped = if self.skips_passed { passed } else { 0 };
-        Ok(Republished {
-            events: plan.events - skipped,
-            refused: plan.refused,
-            duplicates: plan.duplicates,
-            passed: passed - skipped,
-            skipped,
-            inbox_unknown: plan.inbox_unknown,
-            waits_for_gap: plan.waits_for_gap,
-            position: None,
-            unsearched: after.abs_diff(start),
-        })
-    }
-
-    pub(crate) async fn next_chunk(
-        &mut self,
-        note: &Note,
-    ) -> Result<Option<Republished>, RepublishError> {
+    pub async fn next_chunk(&mut self, note: &Note) -> Result<Option<Republished>, OperationError> {
         let mut events = self.find_events().await?;
         let Some(last) = events.last().map(|event| event.id) else {
             return Ok(None);
@@ -318,8 +221,86 @@ impl RepublishState {
         Ok(Some(self.so_far))
     }
 
+    /// Republishes all events.
+    ///
+    /// # Errors
+    /// The errors of [`next_chunk`](Self::next_chunk). Earlier chunks stay committed.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: each chunk is committed as a whole or not at all. A new run republishes the finished chunks again,
+    /// unless you pass the ids after them to [`positions`](Self::positions). The consumer recognises the duplicates.
+    pub async fn finish(mut self, note: &Note) -> Result<Republished, OperationError> {
+        while self.next_chunk(note).await?.is_some() {}
+        Ok(self.so_far)
+    }
+}
+
+/// The position before the first one of a range, and its last one.
+fn after_and_up_to(positions: &impl RangeBounds<i64>) -> (i64, i64) {
+    let after = match positions.start_bound() {
+        Bound::Included(first) => first.saturating_sub(1),
+        Bound::Excluded(after) => *after,
+        Bound::Unbounded => i64::MIN,
+    };
+    match positions.end_bound() {
+        Bound::Included(last) => (after, *last),
+        Bound::Excluded(end) => (after, end.saturating_sub(1)),
+        Bound::Unbounded => (after, i64::MAX),
+    }
+}
+
+impl Republish {
+    pub(super) fn new(service: &Service, request: &RepublishRequest) -> Self {
+        let (aggregate_type, aggregate_id) = request.aggregate.clone().unzip();
+        let (after, up_to) = after_and_up_to(&request.positions);
+        Self {
+            service: service.clone(),
+            consumer: request.consumer.clone(),
+            stored_name: OnceLock::new(),
+            other_group: request.group.clone(),
+            other_inboxes: Vec::new(),
+            allows_repeated_effects: request.allow_repeated_effects,
+            skips_passed: request.skip_passed,
+            passed: None,
+            criteria: EventCriteria {
+                event_types: request.event_types.clone(),
+                aggregate_type,
+                aggregate_id,
+                aggregate_ids: None,
+                since: request.since,
+                before: request.before,
+            },
+            after,
+            up_to,
+            run: service.clock.new_id(),
+            so_far: Republished::default(),
+        }
+    }
+
+    pub(crate) async fn dry_run_newest(
+        &self,
+        positions: u64,
+    ) -> Result<Republished, OperationError> {
+        let (start, last) = self.existing_events().await?;
+        let after = start.max(last.saturating_sub_unsigned(positions));
+        let plan = self.plan(after, last).await?;
+        let passed = plan.passed.len() as u64;
+        let skipped = if self.skips_passed { passed } else { 0 };
+        Ok(Republished {
+            events: plan.events - skipped,
+            refused: plan.refused,
+            duplicates: plan.duplicates,
+            passed: passed - skipped,
+            skipped,
+            inbox_unknown: plan.inbox_unknown,
+            waits_for_gap: plan.waits_for_gap,
+            position: None,
+            unsearched: after.abs_diff(start),
+        })
+    }
+
     /// The next events. The first call also finds the passed ones, before any copy has an effect.
-    async fn find_events(&mut self) -> Result<Vec<FoundEvent>, RepublishError> {
+    async fn find_events(&mut self) -> Result<Vec<FoundEvent>, OperationError> {
         // The run must end although new events arrive.
         (self.after, self.up_to) = self.existing_events().await?;
         if self.passed.is_none() {
@@ -383,7 +364,7 @@ impl RepublishState {
     }
 
     /// The criteria, limited to the event types that the consumer handles, if it belongs to this service.
-    pub(super) async fn handled_events(&self) -> Result<EventCriteria, RepublishError> {
+    pub(super) async fn handled_events(&self) -> Result<EventCriteria, OperationError> {
         let mut criteria = self.criteria.clone();
         if self.other_group.is_some() {
             return Ok(criteria);
@@ -398,7 +379,7 @@ impl RepublishState {
             let known: BTreeSet<_> = handlers()
                 .map(|key| list.names.shown(&key.consumer))
                 .collect();
-            return Err(RepublishError::UnknownConsumer {
+            return Err(OperationError::UnknownConsumer {
                 consumer: self.consumer.clone(),
                 known: known.into_iter().map(str::to_owned).collect(),
             });

@@ -1,12 +1,15 @@
-use super::error::{SagasError, not_found};
-use super::read::Sagas;
+use async_trait::async_trait;
+
+use super::read::{Sagas, not_found};
 use super::report::{SagaReport, SagaSummary};
 use crate::domain::MessageContext;
 use crate::operator::mode::Mode;
 use crate::operator::note::Note;
+use crate::operator::operations::{OperationError, Operations};
 use crate::saga::locked::LockedSaga;
 use crate::saga::raised::{cancel_scheduled, find_unhandled, remove_duplicates};
 use crate::store::{Backend, Driver, EncodedEvent, Error, SagaRow, SagaStatus, Session, Signal};
+use crate::unit_of_work::Outbox;
 
 const CHANGING: &str = "changing a saga";
 
@@ -23,7 +26,7 @@ pub enum SagaAction {
     FireTimeout(String),
 }
 
-impl<DB: Backend> Sagas<DB> {
+impl Sagas {
     /// Reports what [`apply`](Self::apply) would do now. It only reads.
     ///
     /// # Errors
@@ -33,14 +36,16 @@ impl<DB: Backend> Sagas<DB> {
         saga: &str,
         id: &str,
         action: &SagaAction,
-    ) -> Result<SagaReport, SagasError> {
-        self.change(saga, id, action, Mode::DryRun).await
+    ) -> Result<SagaReport, OperationError> {
+        self.operations
+            .change_saga(saga, id, action, Mode::DryRun)
+            .await
     }
 
     /// Changes a running saga, requeues the messages that wait for it, and stores the note.
     ///
     /// # Errors
-    /// [`SagasError`] if the saga is not running, if it has not scheduled the timeout, if a compensation would follow
+    /// [`OperationError`] if the saga is not running, if it has not scheduled the timeout, if a compensation would follow
     /// its pivot, or if the database fails.
     pub async fn apply(
         &self,
@@ -48,32 +53,66 @@ impl<DB: Backend> Sagas<DB> {
         id: &str,
         action: &SagaAction,
         note: Note,
-    ) -> Result<SagaReport, SagasError> {
-        self.change(saga, id, action, Mode::Apply(note)).await
+    ) -> Result<SagaReport, OperationError> {
+        self.operations
+            .change_saga(saga, id, action, Mode::Apply(note))
+            .await
     }
+}
 
-    pub(crate) async fn change(
+impl Operations {
+    /// See [`Sagas::apply`].
+    pub async fn change_saga(
         &self,
         saga: &str,
         id: &str,
         action: &SagaAction,
         mode: Mode,
-    ) -> Result<SagaReport, SagasError> {
-        let store = &*self.outbox.inner.store;
-        let Mode::Apply(note) = mode else {
-            let mut row = self.outbox.inner.find_saga(saga, id).await?;
-            let mut connection = self.outbox.inner.connection().await?;
-            let (report, _) = action.plan(&mut *connection, store, &mut row).await?;
-            return Ok(report);
-        };
-        let mut transaction = self.outbox.inner.begin_write().await?;
+    ) -> Result<SagaReport, OperationError> {
+        if let Mode::Apply(note) = mode {
+            return self.outbox.change_saga(saga, id, action, note).await;
+        }
+        let mut row = self.find_saga(saga, id).await?;
+        let mut connection = self.service.connection().await?;
+        let (report, _) = action
+            .plan(&mut *connection, &*self.service.store, &mut row)
+            .await?;
+        Ok(report)
+    }
+}
+
+/// The only operation that needs the type of the database, because it raises events in a unit of work.
+#[async_trait]
+pub(in crate::operator) trait ChangeSaga:
+    std::fmt::Debug + Send + Sync
+{
+    async fn change_saga(
+        &self,
+        saga: &str,
+        id: &str,
+        action: &SagaAction,
+        note: Note,
+    ) -> Result<SagaReport, OperationError>;
+}
+
+#[async_trait]
+impl<DB: Backend> ChangeSaga for Outbox<DB> {
+    async fn change_saga(
+        &self,
+        saga: &str,
+        id: &str,
+        action: &SagaAction,
+        note: Note,
+    ) -> Result<SagaReport, OperationError> {
+        let store = &*self.inner.store;
+        let mut transaction = self.inner.begin_write().await?;
         let connection = transaction.connection();
         let row = store
             .lock_saga(connection, &SagaRow::key_of(saga, id)?)
             .await
             .map_err(Error::database(CHANGING))?;
         let row = row.ok_or_else(|| not_found(saga, id))?;
-        let run = note.row(self.outbox.inner.clock.new_id()).run;
+        let run = note.row(self.inner.clock.new_id()).run;
         store
             .note_saga(connection, &row, action.name(), note.row(run))
             .await
@@ -85,7 +124,7 @@ impl<DB: Backend> Sagas<DB> {
         let mut changed = row.clone();
         let (report, events) = action.plan(connection, store, &mut changed).await?;
         cancel_scheduled(connection, store, &events).await?;
-        let mut unit_of_work = self.outbox.begin_within(transaction, context);
+        let mut unit_of_work = self.begin_within(transaction, context);
         let mut locked = LockedSaga::new(&mut unit_of_work, row);
         locked.row = changed;
         // A dead letter may be obsolete now, and must not block the later messages.
@@ -94,8 +133,8 @@ impl<DB: Backend> Sagas<DB> {
         locked.save(events)?;
         unit_of_work.commit().await?;
         // The commit signals in the background, and this process may end before.
-        self.outbox.inner.signal_now(Signal::Events).await;
-        self.outbox.inner.signal_now(Signal::Parked).await;
+        self.inner.signal_now(Signal::Events).await;
+        self.inner.signal_now(Signal::Parked).await;
         tracing::info!(
             target: "outbox_runtime::saga::operations",
             saga,
@@ -123,14 +162,19 @@ impl SagaAction {
         connection: &mut dyn Session,
         store: &dyn Driver,
         row: &mut SagaRow,
-    ) -> Result<(SagaReport, Vec<EncodedEvent>), SagasError> {
+    ) -> Result<(SagaReport, Vec<EncodedEvent>), OperationError> {
         if row.status != SagaStatus::Running {
-            return Err(SagasError::NotRunning(row.status));
+            return Err(OperationError::Refused(format!(
+                "the saga has the status {}; only a running saga can be changed",
+                row.status.as_str()
+            )));
         }
         let mut events = Vec::new();
         match self {
             Self::Complete => row.end(),
-            Self::Compensate if row.progress.is_past_pivot => return Err(SagasError::PastPivot),
+            Self::Compensate if row.progress.is_past_pivot => {
+                return Err(OperationError::PastPivot);
+            }
             Self::Compensate => {
                 events = row.compensate();
                 row.end();
@@ -150,16 +194,14 @@ impl SagaAction {
     }
 }
 
-fn make_due(row: &mut SagaRow, name: &str) -> Result<(), SagasError> {
-    let (age, timeouts) = (row.age(), &mut row.progress.timeouts);
+fn make_due(row: &mut SagaRow, name: &str) -> Result<(), OperationError> {
+    let age = row.age();
+    let timeouts = &mut row.progress.timeouts;
     let Some(timeout) = timeouts.iter_mut().find(|timeout| timeout.name == name) else {
-        return Err(SagasError::UnknownTimeout {
-            name: name.to_owned(),
-            scheduled: timeouts
-                .iter()
-                .map(|timeout| timeout.name.clone())
-                .collect(),
-        });
+        let scheduled = Vec::from_iter(timeouts.iter().map(|timeout| &timeout.name));
+        return Err(OperationError::NotFound(format!(
+            "the timeout `{name}` is not scheduled; the saga has {scheduled:?}"
+        )));
     };
     // An earlier message of the timeout may have been discarded. If not, it has no effect any more. A held message keeps
     // its place ahead of the late events.

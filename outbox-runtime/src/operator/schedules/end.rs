@@ -1,27 +1,28 @@
 //! Ends one schedule, or those of a tenant.
 
-use super::{Schedule, ScheduleError, not_found};
+use super::{Schedule, not_found};
 use crate::domain::Tenants;
 use crate::operator::mode::Mode;
-use crate::service::Service;
+use crate::operator::operations::{OperationError, Operations};
+use crate::operator::tenants::no_tenants;
 use crate::store::{Error, NoteRow};
 use crate::unit_of_work::retry;
 
 /// The number of schedules in one query, and in one transaction.
 const CHUNK: usize = 200;
 
-impl Service {
-    pub(crate) async fn end_schedule(
-        &self,
-        name: &str,
-        mode: Mode,
-    ) -> Result<Schedule, ScheduleError> {
+impl Operations {
+    /// Deletes a schedule, and returns it. Its due ticks are not raised; those that were raised are still handled.
+    ///
+    /// Fails if the schedule is unknown, or a running instance declares it. A cancelled call has its whole effect or none.
+    pub async fn end_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, OperationError> {
         let listed = unless_declared(self.find_schedule(name).await?)?;
         let Mode::Apply(note) = mode else {
             return Ok(listed);
         };
-        let mut transaction = self.begin_write().await?;
-        let (connection, store) = (transaction.connection(), &*self.store);
+        let mut transaction = self.service.begin_write().await?;
+        let connection = transaction.connection();
+        let store = &*self.service.store;
         let row = store.lock_recurring(connection, name).await;
         let row = row.map_err(failed)?.ok_or_else(|| not_found(name))?;
         let now = store.current_time(connection).await.map_err(failed)?;
@@ -30,7 +31,7 @@ impl Service {
             .remove_recurring(connection, name)
             .await
             .map_err(failed)?;
-        let note = note.row(self.clock.new_id());
+        let note = note.row(self.service.clock.new_id());
         store
             .add_note(connection, "end_schedule", name, note)
             .await
@@ -39,14 +40,23 @@ impl Service {
         Ok(schedule)
     }
 
-    pub(crate) async fn end_tenant_schedules(
+    /// Deletes all schedules of `raise_every` whose headers name this [tenant](crate::Tenants), and returns their names.
+    /// Fails if the service has no tenants.
+    ///
+    /// Each transaction ends up to 200 schedules. After an error or a cancellation, another call ends the rest.
+    pub async fn end_tenant_schedules(
         &self,
         tenant: &str,
         mode: Mode,
-    ) -> Result<Vec<String>, ScheduleError> {
-        let (mut connection, store) = (self.connection().await?, &*self.store);
-        let tenants = self.known_tenants(&mut *connection).await.map_err(failed)?;
-        let tenants = tenants.ok_or(ScheduleError::NoTenants)?;
+    ) -> Result<Vec<String>, OperationError> {
+        let mut connection = self.service.connection().await?;
+        let store = &*self.service.store;
+        let tenants = self
+            .service
+            .known_tenants(&mut *connection)
+            .await
+            .map_err(failed)?;
+        let tenants = tenants.ok_or_else(no_tenants)?;
         let mut names = Vec::new();
         let mut next = Some(String::new());
         while let Some(from) = next {
@@ -60,7 +70,7 @@ impl Service {
         let Mode::Apply(note) = mode else {
             return Ok(names);
         };
-        let (mut ended, note) = (Vec::new(), note.row(self.clock.new_id()));
+        let (mut ended, note) = (Vec::new(), note.row(self.service.clock.new_id()));
         for chunk in names.chunks(CHUNK) {
             ended.extend(retry(|| self.end_chunk(chunk, &tenants, tenant, note)).await?);
         }
@@ -74,8 +84,9 @@ impl Service {
         tenant: &str,
         note: NoteRow<'_>,
     ) -> Result<Vec<String>, Error> {
-        let mut transaction = self.begin_write().await?;
-        let (connection, store) = (transaction.connection(), &*self.store);
+        let mut transaction = self.service.begin_write().await?;
+        let connection = transaction.connection();
+        let store = &*self.service.store;
         let mut ended = Vec::new();
         let end = async {
             for name in names {
@@ -97,11 +108,13 @@ impl Service {
     }
 }
 
-fn unless_declared(schedule: Schedule) -> Result<Schedule, ScheduleError> {
+fn unless_declared(schedule: Schedule) -> Result<Schedule, OperationError> {
     match schedule.is_declared {
-        true => Err(ScheduleError::StillDeclared {
-            name: schedule.name,
-        }),
+        true => Err(OperationError::Refused(format!(
+            "can't end the schedule {:?}, because an instance declares it; remove its `App::recurring`, and try again \
+             30 seconds after the last such instance has stopped",
+            schedule.name
+        ))),
         false => Ok(schedule),
     }
 }

@@ -6,7 +6,8 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use outbox_runtime::broker::DatabaseBroker;
-use outbox_runtime::operations::{Mode, MoveError, MoveReport};
+use outbox_runtime::operations::OperationError;
+use outbox_runtime::operations::{Mode, MoveReport};
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, consumer_options, quick};
@@ -206,7 +207,7 @@ impl<DB: TestDatabase> Services<DB> {
         self.raise(orders, 1, |order| Bought { order }).await;
     }
 
-    pub async fn step(&self, consumer: &str) -> Result<MoveReport, MoveError> {
+    pub async fn step(&self, consumer: &str) -> Result<MoveReport, OperationError> {
         let (shop, mailer) = (&self.shop.outbox, &self.mailer.outbox);
         shop.move_consumer(consumer, mailer, Mode::Apply(note()))
             .await

@@ -1,7 +1,8 @@
 //! Moves that would repeat an effect or skip an event.
 
 use outbox_runtime::broker::DatabaseBroker;
-use outbox_runtime::operations::{Mode, MoveError};
+use outbox_runtime::operations::Mode;
+use outbox_runtime::operations::OperationError;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_tests::{Fixture, TestDatabase, on_each_database, postgres};
@@ -30,13 +31,13 @@ async fn a_wrong_name_or_outbox_is_refused<DB: TestDatabase>(shop: Fixture<DB>) 
 
     let same = Outbox::new("mailer", both.shop.pool.clone());
     let moved = (both.shop.outbox).move_consumer("move.letter", &same, Mode::DryRun);
-    assert!(matches!(moved.await, Err(MoveError::SameService)));
+    assert!(matches!(moved.await, Err(OperationError::Invalid(_))));
 
     let empty = Outbox::new("mailer", DB::create().await.0);
     let moved = (both.shop.outbox).move_consumer("move.letter", &empty, Mode::DryRun);
     assert!(matches!(
         moved.await,
-        Err(MoveError::Store(Error::NotMigrated { .. }))
+        Err(OperationError::Store(Error::NotMigrated { .. }))
     ));
 }
 
@@ -55,7 +56,7 @@ async fn a_consumer_that_runs_or_is_paused_is_refused<DB: TestDatabase>(shop: Fi
     paused.await.unwrap();
     assert!(matches!(
         both.step("move.letter").await,
-        Err(MoveError::Paused)
+        Err(OperationError::Refused(_))
     ));
 }
 
@@ -109,7 +110,7 @@ async fn events_from_before_the_consumer_are_refused<DB: TestDatabase>(shop: Fix
     both.buy(2..3).await;
     assert_eq!(both.run_old("move.letter").await, [2]);
     let moved = both.step("move.letter").await;
-    assert!(matches!(moved, Err(MoveError::EventsWithoutKeys(_))));
+    assert!(matches!(moved, Err(OperationError::Refused(_))));
 
     assert_eq!(purge(&both).await, 2);
     both.step("move.letter").await.unwrap();
@@ -132,7 +133,10 @@ async fn a_message_that_is_handled_during_the_move_fails_it() {
         lock.rollback().await.unwrap();
     };
     let (moved, ()) = tokio::join!(both.step("move.letter"), rollback);
-    assert!(matches!(moved, Err(MoveError::Running(_))), "{moved:?}");
+    assert!(
+        matches!(moved, Err(OperationError::Refused(_))),
+        "{moved:?}"
+    );
     both.step("move.letter").await.unwrap();
     assert_eq!(both.run_moved("move.letter").await, [0; 0]);
 }

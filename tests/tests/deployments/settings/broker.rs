@@ -3,8 +3,9 @@
 use std::time::Duration;
 
 use outbox_runtime::broker::{DatabaseBroker, PublishError};
-use outbox_runtime::incidents::{IncidentError, IncidentKind, Resolution};
+use outbox_runtime::incidents::{IncidentKind, Resolution};
 use outbox_runtime::operations::Mode;
+use outbox_runtime::operations::OperationError;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, Log, RecordingPublisher, on_each_database};
@@ -23,7 +24,7 @@ on_each_database!(
 const REMEDY: &str = "outbox incidents accept changed_broker --service shop";
 const OWNERS: &str = "SELECT count(DISTINCT owner) FROM outbox_shard";
 
-async fn confirm<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), IncidentError> {
+async fn confirm<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), OperationError> {
     let (operations, kind) = (outbox.operations(), IncidentKind::ChangedBroker);
     operations
         .resolve_incident(kind, Resolution::Accept, Mode::Apply(note()))
@@ -52,7 +53,7 @@ async fn a_relay_without_the_broker_publishes_nothing_until_the_return_is_confir
     assert_eq!(shop.status().await.unwrap().incidents, []);
     assert!(matches!(
         confirm(shop).await,
-        Err(IncidentError::NotRepaired { .. })
+        Err(OperationError::Refused(_))
     ));
 
     moved.shutdown().await.unwrap();
@@ -78,7 +79,7 @@ async fn a_relay_without_the_broker_publishes_nothing_until_the_return_is_confir
     eventually!(old.health().get().is_healthy() && forgetful.health().get().is_healthy());
     assert!(matches!(
         confirm(shop).await,
-        Err(IncidentError::NotOpen(_))
+        Err(OperationError::NotFound(_))
     ));
 }
 

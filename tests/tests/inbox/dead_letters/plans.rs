@@ -15,7 +15,7 @@ on_each_database!(
     a_discarded_head_unblocks_its_lane,
 );
 
-async fn outcomes<DB: TestDatabase>(mut run: Run<DB>) -> (Vec<Outcome>, Totals) {
+async fn outcomes(mut run: Run) -> (Vec<Outcome>, Totals) {
     let (mut outcomes, mut totals) = (Vec::new(), Totals::default());
     while let Some(chunk) = run.next_chunk().await.unwrap() {
         outcomes.extend(chunk.outcomes);

@@ -1,8 +1,9 @@
 use std::time::Duration;
 
 use outbox_runtime::dead_letters::{
-    DeadLetterError, OperatorAction, ParkedFilter, ParkedId, ParkedState, Selection,
+    OperatorAction, ParkedFilter, ParkedId, ParkedState, Selection,
 };
+use outbox_runtime::operations::OperationError;
 use outbox_runtime::prelude::*;
 use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
@@ -92,19 +93,16 @@ async fn each_condition_of_a_filter_narrows_it<DB: TestDatabase>(fixture: Fixtur
         [inbox(4)]
     );
     let nul = dead_letters.list(&new().cause("a\0"), None, 10).await;
-    assert!(matches!(nul, Err(DeadLetterError::Nul { .. })), "{nul:?}");
+    assert!(matches!(nul, Err(OperationError::Invalid(_))), "{nul:?}");
     for limit in [0, 1_001] {
         let page = dead_letters.list(&new(), None, limit).await;
-        assert!(
-            matches!(page, Err(DeadLetterError::Range { .. })),
-            "{page:?}"
-        );
+        assert!(matches!(page, Err(OperationError::Invalid(_))), "{page:?}");
         let chunk = dead_letters
             .dry_run(OperatorAction::Discard, new())
             .chunk_size(limit);
         assert!(matches!(
             chunk.finish().await,
-            Err(DeadLetterError::Range { .. })
+            Err(OperationError::Invalid(_))
         ));
     }
 }
@@ -126,7 +124,8 @@ async fn the_text_of_a_filter_is_matched_literally<DB: TestDatabase>(fixture: Fi
     assert_eq!(found("a%b").await, []);
     assert_eq!(found("'s \\ \"").await, [inbox(4)]);
     assert_eq!(found("TÉ").await, [inbox(5)]);
-    assert_eq!(found("té").await, []);
+    assert_eq!(found("tÉ").await, [inbox(5)]);
+    assert_eq!(found("te").await, []);
     assert_eq!(found("*?[").await, [inbox(6)]);
     assert_eq!(found("'; DROP TABLE outbox_parked; --").await, []);
     assert_eq!(found("").await.len(), 6);

@@ -4,8 +4,9 @@ use std::time::Duration;
 
 use outbox_runtime::Error;
 use outbox_runtime::broker::PublishError;
-use outbox_runtime::incidents::{IncidentError, IncidentKind, Resolution};
+use outbox_runtime::incidents::{IncidentKind, Resolution};
 use outbox_runtime::operations::Mode;
+use outbox_runtime::operations::OperationError;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_test_support::eventually;
 use outbox_tests::{
@@ -244,7 +245,7 @@ async fn old_events_beside_reused_ids_stop_relay_and_retention_until_a_backfill<
         .resolve_incident(KIND, Resolution::Backfill, Mode::Apply(note()))
         .await;
     assert!(
-        matches!(again, Err(IncidentError::NotOpen(KIND))),
+        matches!(again, Err(OperationError::NotFound(_))),
         "{again:?}"
     );
 }

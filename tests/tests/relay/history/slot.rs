@@ -1,7 +1,8 @@
 //! A replication slot that is replaced. The test reads the slot with SQL, in the place of Debezium.
 
-use outbox_runtime::incidents::{IncidentError, IncidentKind, Resolution};
+use outbox_runtime::incidents::{IncidentKind, Resolution};
 use outbox_runtime::operations::Mode;
+use outbox_runtime::operations::OperationError;
 use outbox_runtime::{App, Error};
 use outbox_servers::{Kind, Server};
 use outbox_test_support::eventually;
@@ -80,7 +81,7 @@ mod slow {
             .resolve_incident(KIND, Resolution::Backfill, Mode::Apply(note()))
             .await;
         assert!(
-            matches!(refused, Err(IncidentError::NotRepaired { .. })),
+            matches!(refused, Err(OperationError::Refused(_))),
             "{refused:?}"
         );
         fixture.run_sql(CREATE).await;

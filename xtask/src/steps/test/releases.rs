@@ -95,6 +95,11 @@ const UPGRADE_STEPS: &[[&str; 3]] = &[
         r#"children = "payment_methods""#,
         r#"children = "payment_methods", unordered"#,
     ],
+    [
+        "book/listings/tests/dead_letters.rs",
+        "DeadLetters<Postgres>",
+        "DeadLetters",
+    ],
 ];
 
 /// Files that are no programs of users. The first only speeds up builds, and the second compares a page with private fields.

@@ -7,7 +7,8 @@ use serde::Serialize;
 use super::{EventSearch, EventSummary, end_of_window, time_in};
 use crate::operator::inspect::PublishState;
 use crate::operator::operations::MessageRef;
-use crate::service::{Service, store_read};
+use crate::operator::operations::Operations;
+use crate::service::store_read;
 use crate::store::{Error, EventConditions, FlowEvent, Probe};
 
 const READING: &str = "reading an event";
@@ -38,12 +39,16 @@ impl fmt::Debug for EventDetails {
     }
 }
 
-impl Service {
-    pub(crate) async fn show_event(&self, id: MessageRef) -> Result<Option<EventDetails>, Error> {
+impl Operations {
+    /// Reads an event of the outbox with its payload. Returns `None` if it is not found.
+    ///
+    /// Without an index on message ids, it searches the newest 100,000 events, and 100,000 around the id's time. It only
+    /// reads, and fails if the database does.
+    pub async fn show_event(&self, id: MessageRef) -> Result<Option<EventDetails>, Error> {
         let Some(found) = self.find_event(id).await? else {
             return Ok(None);
         };
-        let content = store_read!(self, READING, event_content(&found.0))?;
+        let content = store_read!(self.service, READING, event_content(&found.0))?;
         let details = |(schema_version, headers, payload)| EventDetails {
             summary: EventSummary::new(found),
             schema_version,
@@ -68,7 +73,7 @@ impl Service {
             below,
             limit,
         };
-        let mut found = search.run(self).await?;
+        let mut found = search.run(&self.service).await?;
         if let MessageRef::Number(position) = id {
             let newest = found.events.pop();
             return Ok(newest.filter(|(event, _)| event.position == position));
@@ -77,13 +82,13 @@ impl Service {
             && found.is_partial
             && let Some(time) = conditions.message_id.and_then(time_in)
         {
-            let mut near = store_read!(self, READING, ids_at(Probe::EventUpTo, &[time]))?;
+            let mut near = store_read!(self.service, READING, ids_at(Probe::EventUpTo, &[time]))?;
             let below = end_of_window(near.pop().unwrap_or_default());
-            found = EventSearch { below, ..search }.run(self).await?;
+            found = EventSearch { below, ..search }.run(&self.service).await?;
         }
         if found.events.is_empty() {
             let state = Some(PublishState::Scheduled);
-            found = EventSearch { state, ..search }.run(self).await?;
+            found = EventSearch { state, ..search }.run(&self.service).await?;
         }
         Ok(found.events.pop())
     }

@@ -2,9 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::database::{Database, ServiceError};
+use super::database::Database;
+use super::database::read;
 use super::tracer::MAX_EVENTS;
 use crate::domain::MessageId;
+use crate::operator::operations::OperationError;
 use crate::store::FlowEvent;
 
 /// The events of an aggregate, their causes, and all that they have caused.
@@ -25,10 +27,11 @@ impl<'a> Branch<'a> {
         databases: &[&'a Database],
         correlation_id: &'a str,
         aggregate_id: &'a str,
-    ) -> Result<Option<Self>, ServiceError> {
-        let (mut events, mut is_large) = (Vec::new(), false);
+    ) -> Result<Option<Self>, OperationError> {
+        let mut events = Vec::new();
+        let mut is_large = false;
         for database in databases {
-            let found = database.read(|reader| reader.correlated_events(correlation_id));
+            let found = read!(database, correlated_events(correlation_id));
             let found = found.await?;
             is_large |= found.len() > MAX_EVENTS;
             events.extend(found);
@@ -68,7 +71,7 @@ impl<'a> Branch<'a> {
         &mut self,
         databases: &[&'a Database],
         mut causes: Vec<MessageId>,
-    ) -> Result<(), ServiceError> {
+    ) -> Result<(), OperationError> {
         while !causes.is_empty() {
             self.below.extend(&causes);
             if self.below.len() > MAX_EVENTS {
@@ -82,7 +85,7 @@ impl<'a> Branch<'a> {
     }
 
     /// It ends before an event type repeats, because a job that schedules itself has all earlier runs as causes.
-    async fn add_causes(&mut self, databases: &[&'a Database]) -> Result<(), ServiceError> {
+    async fn add_causes(&mut self, databases: &[&'a Database]) -> Result<(), OperationError> {
         let mut types = BTreeSet::new();
         loop {
             let events = self.events.values().flatten();
@@ -119,12 +122,13 @@ impl<'a> Branch<'a> {
         aggregate_id: Option<&str>,
         causes: &[MessageId],
         ids: &[MessageId],
-    ) -> Result<Vec<(&'a str, FlowEvent)>, ServiceError> {
+    ) -> Result<Vec<(&'a str, FlowEvent)>, OperationError> {
         let mut found = Vec::new();
         for &database in databases {
-            let events = database.read(|reader| {
-                reader.branch_events(self.correlation_id, aggregate_id, causes, ids)
-            });
+            let events = read!(
+                database,
+                branch_events(self.correlation_id, aggregate_id, causes, ids)
+            );
             let service = database.name.as_str();
             found.extend(events.await?.into_iter().map(|event| (service, event)));
         }

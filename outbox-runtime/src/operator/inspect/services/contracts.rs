@@ -9,10 +9,11 @@ use futures_util::future::BoxFuture;
 use serde::Serialize;
 use sqlx::error::BoxDynError;
 
-use super::{Database, ServiceError, Services, UnreachableService};
+use super::{Database, Services, UnreachableService};
 use crate::error::error_text;
 use crate::operator::check::payloads::{Problem, Program, Table};
 use crate::operator::inspect::Finding;
+use crate::operator::operations::OperationError;
 use crate::service::Service;
 use crate::store::{ConsumerList, RegisteredHandler};
 
@@ -54,23 +55,6 @@ pub struct PayloadCounts {
     pub skipped: u64,
 }
 
-/// [`Services::check_contracts`] failed.
-#[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
-pub enum ContractCheckError {
-    /// The program has no `#[domain_event]`.
-    #[error(
-        "this program has no event types, so it can't decode payloads; run the check in the service's own program"
-    )]
-    NoEventTypes,
-    /// No database has this name.
-    #[error("unknown service `{0}`; add its database first")]
-    UnknownService(String),
-    /// The service's own database failed.
-    #[error(transparent)]
-    Database(#[from] ServiceError),
-}
-
 /// What the payloads have shown so far.
 #[derive(Default)]
 struct Scan {
@@ -90,22 +74,27 @@ impl Services {
     /// types in `ignored` are skipped. No finding contains a payload.
     ///
     /// # Errors
-    /// [`ContractCheckError`] if the program has no event types, or the service's database can't be read. A query
+    /// [`OperationError`] if the program has no event types, or the service's database can't be read. A query
     /// times out after a minute.
     pub async fn check_contracts(
         &self,
         service: &str,
         newest: u64,
         ignored: &[String],
-    ) -> Result<ContractCheck, ContractCheckError> {
+    ) -> Result<ContractCheck, OperationError> {
         let program = Program::new(ignored);
         if program.decoders.is_empty() {
-            return Err(ContractCheckError::NoEventTypes);
+            return Err(OperationError::Refused("this program has no event types, so it can't decode payloads; run the check in the service's own program".to_owned()));
         }
         let own = self.databases.iter().find(|one| one.name == service);
-        let own = own.ok_or_else(|| ContractCheckError::UnknownService(service.to_owned()))?;
+        let own = own.ok_or_else(|| {
+            OperationError::NotFound(format!(
+                "unknown service `{service}`; add its database first"
+            ))
+        })?;
         let list = read(own, |reader| reader.consumer_list()).await?;
-        let (mut check, mut scan) = (ContractCheck::default(), Scan::default());
+        let mut check = ContractCheck::default();
+        let mut scan = Scan::default();
         // Due events move from the schedule to the outbox, and from there to parked messages. In this order, an event
         // that moves during the check is not missed.
         let mut read_table =
@@ -157,8 +146,9 @@ impl Scan {
         list: &ConsumerList,
         table: Table,
         limit: u64,
-    ) -> Result<(PayloadCounts, bool), ServiceError> {
-        let (mut counts, mut before) = (PayloadCounts::default(), i64::MAX);
+    ) -> Result<(PayloadCounts, bool), OperationError> {
+        let mut counts = PayloadCounts::default();
+        let mut before = i64::MAX;
         let name = table.as_str();
         loop {
             let page = read(database, |reader| reader.payload_page(name, before)).await?;
@@ -239,7 +229,7 @@ impl ContractCheck {
 fn read<'a, T: Send + 'a, F: Future<Output = Result<T, BoxDynError>> + Send + 'a>(
     database: &'a Database,
     query: impl FnOnce(&'a Service) -> F,
-) -> BoxFuture<'a, Result<T, ServiceError>> {
+) -> BoxFuture<'a, Result<T, OperationError>> {
     database.read(|reader| {
         let query = tokio::time::timeout(QUERY_TIMEOUT, query(reader));
         Box::pin(async {

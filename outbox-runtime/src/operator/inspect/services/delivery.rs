@@ -6,9 +6,11 @@ use serde::Serialize;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::database::{Database, ServiceError};
+use super::database::Database;
+use super::database::read;
 use crate::domain::{Content, MessageId, Shard};
 use crate::handler::HandlerRegistration;
+use crate::operator::operations::OperationError;
 use crate::store::{
     CallState, FlowEvent, JobCondition, OperatorNote, ParkedMessage, Receipt, Subscription,
 };
@@ -148,8 +150,8 @@ pub(super) struct Inbox<'a> {
 }
 
 impl<'a> Inbox<'a> {
-    pub(super) async fn read(database: &'a Database, ids: &[Uuid]) -> Result<Self, ServiceError> {
-        let mut rows = database.read(|reader| reader.receipts(ids)).await?;
+    pub(super) async fn read(database: &'a Database, ids: &[Uuid]) -> Result<Self, OperationError> {
+        let mut rows = read!(database, receipts(ids)).await?;
         // A message that arrived twice can have several rows. Handled takes precedence, then parked.
         rows.sort_by_key(|row| (row.message_id, row.consumer.clone(), row.is_discarded));
         rows.dedup_by(|a, b| a.message_id == b.message_id && a.consumer == b.consumer);
@@ -159,9 +161,9 @@ impl<'a> Inbox<'a> {
         }
         Ok(Self {
             database,
-            subscriptions: database.read(|reader| reader.subscriptions()).await?,
+            subscriptions: read!(database, subscriptions()).await?,
             receipts,
-            cancelled: database.read(|reader| reader.cancelled_jobs(ids)).await?,
+            cancelled: read!(database, cancelled_jobs(ids)).await?,
         })
     }
 
@@ -189,7 +191,7 @@ impl<'a> Inbox<'a> {
         producer: &Database,
         event: &FlowEvent,
         grace: Duration,
-    ) -> Result<Vec<EventDelivery>, ServiceError> {
+    ) -> Result<Vec<EventDelivery>, OperationError> {
         let mut deliveries = Vec::new();
         for subscription in &self.subscriptions {
             let consumer = &subscription.consumer;
@@ -224,7 +226,7 @@ impl<'a> Inbox<'a> {
         consumer: &str,
         producer: &Database,
         event: &FlowEvent,
-    ) -> Result<Option<bool>, ServiceError> {
+    ) -> Result<Option<bool>, OperationError> {
         let handlers: Vec<_> = HandlerRegistration::all()
             .filter(|one| one.consumer == consumer || one.renamed_from.contains(&consumer))
             .filter(|one| one.event_type == event.event_type)
@@ -237,7 +239,8 @@ impl<'a> Inbox<'a> {
             return Ok(None);
         };
         let metadata = &message.metadata;
-        let (version, tenants) = (metadata.schema_version, self.database.reader.tenants);
+        let version = metadata.schema_version;
+        let tenants = self.database.operations.service.tenants;
         let handler = handlers.iter().find(|handler| handler.accepts(version));
         let key_of = AssertUnwindSafe(|| handler?.key_of(&message, tenants).ok());
         let key = catch_unwind(key_of).ok().flatten();

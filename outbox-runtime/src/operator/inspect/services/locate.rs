@@ -7,12 +7,14 @@ use serde::Serialize;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::database::{Database, ServiceError};
+use super::database::Database;
+use super::database::read;
 use crate::domain::MessageId;
 use crate::operator::dead_letters::ParkedFilter;
 use crate::operator::inspect::events::{EventSearch, end_of_window, time_in};
 use crate::operator::inspect::{PublishState, SearchLimit};
 use crate::operator::operations::MessageRef;
+use crate::operator::operations::OperationError;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::store::{
     EventConditions, FlowEvent, ParkedMessage, ParkedState, SagaRow, millis_of_time,
@@ -83,7 +85,7 @@ pub(super) struct Locator<'a> {
 }
 
 impl Locator<'_> {
-    pub(super) async fn find(&self, requested: &str) -> Result<Process, ServiceError> {
+    pub(super) async fn find(&self, requested: &str) -> Result<Process, OperationError> {
         let spellings = spellings(requested);
         for id in &spellings {
             if let Some(process) = self.find_correlation_id(id).await? {
@@ -94,7 +96,8 @@ impl Locator<'_> {
         for id in &spellings {
             owners.push(self.owners(id).await?);
         }
-        let (id, mut limits) = (trim(requested).replace('\0', "\u{fffd}"), Vec::new());
+        let id = trim(requested).replace('\0', "\u{fffd}");
+        let mut limits = Vec::new();
         if let Some(MessageRef::Id(message_id)) = MessageRef::parse(&id)
             && owners.iter().all(Vec::is_empty)
         {
@@ -120,16 +123,18 @@ impl Locator<'_> {
     }
 
     /// Searches the parked messages, the outboxes and the inboxes.
-    pub(super) async fn find_message(&self, id: MessageId) -> Result<Process, ServiceError> {
-        let (text, ids) = (id.to_string(), [id.as_uuid()]);
-        let (mut matches, mut received_at) = (Matches::default(), None);
+    pub(super) async fn find_message(&self, id: MessageId) -> Result<Process, OperationError> {
+        let text = id.to_string();
+        let ids = [id.as_uuid()];
+        let mut matches = Matches::default();
+        let mut received_at = None;
         for database in self.databases {
             let filter = ParkedFilter::new().message_id(id);
-            let page = database.read(|reader| reader.parked(filter, 1)).await?;
+            let page = database.parked(filter, 1).await?;
             let parked = page.messages.into_iter();
             let parked = parked.map(|one| Match::of_parked(one, FoundBy::MessageId));
             matches.rows.extend(parked);
-            let receipts = database.read(|reader| reader.receipts(&ids)).await?;
+            let receipts = read!(database, receipts(&ids)).await?;
             received_at = receipts.iter().map(|one| one.at).chain(received_at).min();
         }
         // The correlation id leads to its row, unless it is the default for an event without one.
@@ -156,15 +161,15 @@ impl Locator<'_> {
         })
     }
 
-    async fn find_correlation_id(&self, id: &str) -> Result<Option<Process>, ServiceError> {
+    async fn find_correlation_id(&self, id: &str) -> Result<Option<Process>, OperationError> {
         let mut is_found = false;
         let mut is_aggregate = false;
         for database in self.databases {
-            let events = database.read(|reader| reader.correlated_events(id)).await?;
+            let events = read!(database, correlated_events(id)).await?;
             let is_own = |one: &FlowEvent| one.aggregate_id.as_deref() == Some(id);
             is_aggregate |= events.iter().any(is_own);
             let filter = ParkedFilter::new().correlation_id(id);
-            let parked = database.read(|reader| reader.parked(filter, 1));
+            let parked = database.parked(filter, 1);
             is_found = is_found || !events.is_empty() || !parked.await?.messages.is_empty();
         }
         let mut process = Process::new(id, Some(FoundBy::CorrelationId));
@@ -182,7 +187,7 @@ impl Locator<'_> {
         Ok(is_found.then_some(process))
     }
 
-    async fn of_aggregate(&self, id: &str, owners: Vec<Match>) -> Result<Matches, ServiceError> {
+    async fn of_aggregate(&self, id: &str, owners: Vec<Match>) -> Result<Matches, OperationError> {
         let conditions = EventConditions {
             aggregate_id: Some(id.to_owned()),
             ..EventConditions::default()
@@ -194,14 +199,14 @@ impl Locator<'_> {
     }
 
     /// The sagas with this id, and the parked messages of aggregates with it.
-    async fn owners(&self, id: &str) -> Result<Vec<Match>, ServiceError> {
+    async fn owners(&self, id: &str) -> Result<Vec<Match>, OperationError> {
         let mut rows = Vec::new();
         for database in self.databases {
             let filter = ParkedFilter::new().aggregate_id(id);
-            let page = database.read(|reader| reader.parked(filter, MAX_ROWS));
+            let page = database.parked(filter, MAX_ROWS);
             let parked = page.await?.messages.into_iter();
             rows.extend(parked.map(|one| Match::of_parked(one, FoundBy::AggregateId)));
-            for subscription in database.read(|reader| reader.subscriptions()).await? {
+            for subscription in read!(database, subscriptions()).await? {
                 let is_saga = subscription.event_type == TIMEOUT_EVENT;
                 let key = SagaRow::key_of(&subscription.consumer, id);
                 let Some(key) = key.ok().filter(|_| is_saga) else {
@@ -229,7 +234,7 @@ impl Locator<'_> {
         &self,
         conditions: &EventConditions,
         time: Option<i64>,
-    ) -> Result<Matches, ServiceError> {
+    ) -> Result<Matches, OperationError> {
         let mut searches = Vec::new();
         for database in self.databases {
             searches.push(search_outbox(database, conditions, time));
@@ -248,7 +253,7 @@ async fn search_outbox(
     database: &Database,
     conditions: &EventConditions,
     time: Option<i64>,
-) -> Result<Matches, ServiceError> {
+) -> Result<Matches, OperationError> {
     let (found_by, column) = match conditions.message_id {
         Some(_) => (FoundBy::MessageId, "message id"),
         None => (FoundBy::AggregateId, "aggregate id"),
@@ -306,7 +311,8 @@ impl Process {
 
 impl Match {
     fn of_event(database: &Database, event: FlowEvent, found_by: FoundBy) -> Self {
-        let (id, is_scheduled) = (event.message_id, event.due_at.is_some());
+        let id = event.message_id;
+        let is_scheduled = event.due_at.is_some();
         Self {
             // The relay publishes such an event with its own id as the correlation id.
             correlation_id: event.correlation_id.unwrap_or_else(|| id.to_string()),
@@ -344,7 +350,8 @@ impl Matches {
         let parked = self.rows.iter().filter(|row| row.is_parked);
         let stuck = parked.min_by_key(|row| Reverse(row.at));
         let stuck = stuck.map(|row| row.correlation_id.clone());
-        let (history, mut others) = (self.messages(), processes(self.rows, id));
+        let history = self.messages();
+        let mut others = processes(self.rows, id);
         let is_chosen = |one: &Process| stuck.as_ref().is_none_or(|id| *id == one.correlation_id);
         let chosen = match others.iter().position(is_chosen) {
             Some(index) => others.remove(index),

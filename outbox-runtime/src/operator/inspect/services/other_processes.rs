@@ -6,10 +6,12 @@ use std::mem;
 
 use serde::Serialize;
 
-use super::database::{Database, ServiceError};
+use super::database::Database;
+use super::database::read;
 use super::locate::{FoundBy, Locator, Process};
 use super::{ProblemKind, Services, Trace, TraceProblem, TraceStep};
 use crate::operator::inspect::SearchLimit;
+use crate::operator::operations::OperationError;
 
 /// Maximum number of other processes that are traced and listed.
 const MAX_OTHERS: usize = 20;
@@ -33,7 +35,8 @@ impl AggregateHistory {
         let first = self.events.first();
         let kind = first.and_then(|step| step.aggregate_type.as_deref());
         let id = first.and_then(|step| step.aggregate_id.as_deref());
-        let (kind, id) = (kind.unwrap_or("Aggregate"), id.unwrap_or_default());
+        let kind = kind.unwrap_or("Aggregate");
+        let id = id.unwrap_or_default();
         let tenant = self
             .tenant
             .as_ref()
@@ -63,10 +66,10 @@ impl Services {
         &self,
         databases: &[&Database],
         id: &str,
-    ) -> Result<Trace, ServiceError> {
+    ) -> Result<Trace, OperationError> {
         let mut names = BTreeMap::new();
-        for Database { name, reader } in databases {
-            names.insert(name.clone(), reader.shown_name(name).await);
+        for Database { name, operations } in databases {
+            names.insert(name.clone(), operations.shown_name_for(name).await);
         }
         let mut process = Locator { databases }.find(id).await?;
         let others = mem::take(&mut process.others);
@@ -119,11 +122,11 @@ async fn select(
     databases: &[&Database],
     mut others: Vec<Process>,
     ids: &[String],
-) -> Result<Vec<Process>, ServiceError> {
+) -> Result<Vec<Process>, OperationError> {
     if others.len() > MAX_OTHERS {
         let mut with_parked = BTreeSet::new();
         for database in databases {
-            let found = database.read(|reader| reader.processes_with_parked(ids));
+            let found = read!(database, processes_with_parked(ids));
             with_parked.extend(found.await?);
         }
         others.sort_by_key(|one| !with_parked.contains(&one.correlation_id));

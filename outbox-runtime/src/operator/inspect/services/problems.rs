@@ -114,7 +114,8 @@ impl Trace {
     }
 
     fn saga_problem(&self, TracedSaga { service, summary }: &TracedSaga) -> Option<TraceProblem> {
-        let (saga, id) = (summary.saga.clone(), summary.id.clone());
+        let saga = summary.saga.clone();
+        let id = summary.id.clone();
         let waits_for_event = summary.status == SagaStatus::Running && summary.timeouts.is_empty();
         let (summary, kind) = if summary.is_overdue {
             let text = format!("The saga {saga} {id} is overdue.");
@@ -250,7 +251,8 @@ fn relay_problem(step: &TraceStep, service: &str) -> Option<(String, ProblemKind
         (Some(message), _) => parked_problem(&subject, message, message.condition),
         (None, Some(PublishState::Parked)) => Some(unlisted_problem(&subject)),
         _ if step.is_late && !step.unread_by.is_empty() => {
-            let (groups, names) = (step.unread_by.clone(), step.unread_by.join(", "));
+            let groups = step.unread_by.clone();
+            let names = step.unread_by.join(", ");
             let summary = format!("{event} of {service} waits for the reader(s) {names}.");
             Some((summary, ProblemKind::LateReaders { groups }))
         }

@@ -3,10 +3,12 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use time::OffsetDateTime;
 
-use super::database::{Database, ServiceError};
+use super::database::Database;
+use super::database::read;
 use super::delivery::{DeliveryState, EventDelivery, Inbox, PublishState};
 use super::{Services, UnreachableService};
 use crate::domain::{MessageId, Shard};
+use crate::operator::operations::OperationError;
 use crate::store::FlowEvent;
 
 /// The number of log ids that one statement searches.
@@ -95,16 +97,16 @@ impl Services {
     /// `progress` receives the number of searched log ids and their total.
     ///
     /// # Errors
-    /// [`ServiceError`] if a database fails.
+    /// [`OperationError`] if a database fails.
     pub async fn reconcile(
         &self,
         since: OffsetDateTime,
         before: Option<OffsetDateTime>,
         mut progress: impl FnMut(u64, u64) + Send,
-    ) -> Result<Reconciliation, ServiceError> {
+    ) -> Result<Reconciliation, OperationError> {
         let (mut ranges, mut searched, mut total) = (Vec::new(), 0, 0);
         for producer in &self.databases {
-            let range = producer.read(|reader| reader.ids_in_range(since, before));
+            let range = read!(producer, ids_in_range(since, before));
             let (first, last) = range.await?;
             let after = first.saturating_sub(1).max(0).min(last);
             total += last.abs_diff(after);
@@ -116,8 +118,8 @@ impl Services {
             while after < last {
                 let up_to = after.saturating_add(MAX_SEARCHED).min(last);
                 let positions = producer.read(|reader| reader.published_positions()).await?;
-                let chunk = producer.read(|it| it.events_in_range((after, up_to), since, before));
-                let mut chunk = chunk.await?;
+                let mut chunk =
+                    read!(producer, events_in_range((after, up_to), since, before)).await?;
                 let end = chunk.last().map_or(up_to, |event| event.position);
                 chunk.retain(|event| event.republished_for.is_none());
                 if !chunk.is_empty() {
@@ -142,7 +144,7 @@ impl Services {
         positions: &[(Shard, i64)],
         chunk: &[FlowEvent],
         by_type: &mut BTreeMap<String, EventTotals>,
-    ) -> Result<(), ServiceError> {
+    ) -> Result<(), OperationError> {
         let ids: Vec<_> = chunk.iter().map(|one| one.message_id.as_uuid()).collect();
         let mut inboxes = Vec::new();
         for database in &self.databases {

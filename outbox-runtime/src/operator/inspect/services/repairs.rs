@@ -13,7 +13,7 @@ use crate::operator::inspect::text::{command, option};
 /// use outbox_runtime::inspect::Repair;
 /// use outbox_runtime::republish::Republish;
 ///
-/// fn prepare<DB: Backend>(producer: &Outbox<DB>, repair: Repair) -> Republish<DB> {
+/// fn prepare<DB: Backend>(producer: &Outbox<DB>, repair: Repair) -> Republish {
 ///     let run = producer.republish(repair.consumer).of_other_service(repair.group);
 ///     run.event_types(repair.event_types).positions(repair.positions)
 /// }
@@ -44,7 +44,8 @@ impl Repair {
         }
         let event_types = self.event_types.iter();
         options.extend(event_types.map(|name| option("--event-type", name)));
-        let (first, last) = (self.positions.start(), self.positions.end());
+        let first = self.positions.start();
+        let last = self.positions.end();
         options.push(format!("--from {first} --to {last} --dry-run"));
         command("republish", &[&self.consumer], &options.join(" "))
     }

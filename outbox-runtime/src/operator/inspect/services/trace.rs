@@ -4,7 +4,7 @@ use serde::Serialize;
 use time::OffsetDateTime;
 
 use super::branch::Branch;
-use super::database::{Database, ServiceError};
+use super::database::Database;
 use super::delivery::{EventDelivery, PublishState};
 use super::locate::{FoundBy, Locator, Process};
 use super::other_processes::AggregateHistory;
@@ -13,6 +13,7 @@ use super::{Services, UnreachableService};
 use crate::domain::MessageId;
 use crate::error::error_text;
 use crate::operator::inspect::SearchLimit;
+use crate::operator::operations::OperationError;
 use crate::operator::sagas::{SagaInput, SagaSummary};
 use crate::store::ParkedMessage;
 
@@ -135,11 +136,13 @@ impl Services {
                     trace.unreachable = unreachable;
                     return trace;
                 }
-                Err(ServiceError { service, source }) => {
+                Err(OperationError::Unreachable { service, source }) => {
                     databases.retain(|database| database.name != service);
                     let error = error_text::of_error(&*source);
                     unreachable.push(UnreachableService { service, error });
                 }
+                // Only reads fail, and each names its service.
+                Err(_) => return Trace::default(),
             }
         }
     }
@@ -150,7 +153,7 @@ impl Services {
         databases: &[&Database],
         mut process: Process,
         finds_causes: bool,
-    ) -> Result<Trace, ServiceError> {
+    ) -> Result<Trace, OperationError> {
         let locator = Locator { databases };
         if let Some(trace) = self.trace_branch(databases, &process).await? {
             return Ok(trace);
@@ -180,7 +183,7 @@ impl Services {
         &self,
         databases: &[&Database],
         process: &Process,
-    ) -> Result<Option<Trace>, ServiceError> {
+    ) -> Result<Option<Trace>, OperationError> {
         let Some(FoundBy::AggregateId | FoundBy::SagaId) = process.found_by else {
             return Ok(None);
         };

@@ -8,12 +8,14 @@ use uuid::Uuid;
 
 use super::Services;
 use super::branch::Branch;
-use super::database::{Database, ServiceError};
+use super::database::Database;
+use super::database::read;
 use super::delivery::{DeliveryState, EventDelivery, Inbox, PublishState, TracedCall};
 use super::locate::Process;
 use super::trace::{Trace, TraceStep, TracedSaga};
 use crate::domain::{MessageId, SCHEDULE_TYPE};
 use crate::operator::dead_letters::ParkedFilter;
+use crate::operator::operations::OperationError;
 use crate::operator::sagas::SagaInput;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::store::{
@@ -49,7 +51,7 @@ impl Services {
         databases: &[&'a Database],
         process: &'a Process,
         branch: Option<&'a Branch<'a>>,
-    ) -> Result<Trace, ServiceError> {
+    ) -> Result<Trace, OperationError> {
         let tracer = Tracer {
             process,
             correlation_id: &process.correlation_id,
@@ -67,7 +69,7 @@ impl Services {
 }
 
 impl<'a> Tracer<'a> {
-    async fn run(mut self, databases: &[&'a Database]) -> Result<Trace, ServiceError> {
+    async fn run(mut self, databases: &[&'a Database]) -> Result<Trace, OperationError> {
         for &database in databases {
             self.add_events(database).await?;
         }
@@ -78,7 +80,7 @@ impl<'a> Tracer<'a> {
         let ids = self.message_ids();
         for (database, parked) in parked {
             // In this order, a job that ends in between is running or handled, and never missing.
-            let running = database.read(|reader| reader.running_messages()).await?;
+            let running = read!(database, running_messages()).await?;
             let inbox = Inbox::read(database, &ids).await?;
             if !self.process.is_history {
                 self.add_sagas(&inbox).await?;
@@ -101,7 +103,7 @@ impl<'a> Tracer<'a> {
         })
     }
 
-    async fn add_events(&mut self, database: &'a Database) -> Result<(), ServiceError> {
+    async fn add_events(&mut self, database: &'a Database) -> Result<(), OperationError> {
         let positions = database.read(|reader| reader.published_positions()).await?;
         let readers = database.read(|reader| reader.reader_positions()).await?;
         let id = self.correlation_id;
@@ -115,7 +117,7 @@ impl<'a> Tracer<'a> {
         } else if self.process.is_history {
             tenants = database.read(|reader| reader.tenancy()).await?;
         } else {
-            events = database.read(|reader| reader.correlated_events(id)).await?;
+            events = read!(database, correlated_events(id)).await?;
         }
         events.sort_by_key(|event| (event.occurred_at, event.position));
         self.is_truncated |= events.len() > MAX_EVENTS;
@@ -126,7 +128,7 @@ impl<'a> Tracer<'a> {
             let own = rows.filter(|row| row.0 == service && row.1 == is_scheduled);
             let ids = Vec::from_iter(own.map(|row| row.2));
             if !ids.is_empty() {
-                let found = database.read(|reader| reader.event_rows(is_scheduled, &ids));
+                let found = read!(database, event_rows(is_scheduled, &ids));
                 events.extend(found.await?);
             }
         }
@@ -174,7 +176,7 @@ impl<'a> Tracer<'a> {
     async fn add_parked(
         &mut self,
         database: &Database,
-    ) -> Result<Vec<ParkedMessage>, ServiceError> {
+    ) -> Result<Vec<ParkedMessage>, OperationError> {
         let mut filter = ParkedFilter::new();
         let mut ids = Vec::new();
         if self.process.is_history {
@@ -192,7 +194,7 @@ impl<'a> Tracer<'a> {
         let filters = Vec::from_iter(of_ids.chain([filter]));
         let mut messages = Vec::new();
         for filter in filters {
-            let page = database.read(|reader| reader.parked(filter, MAX_PARKED));
+            let page = database.parked(filter, MAX_PARKED);
             let page = page.await?;
             self.is_truncated |= page.next.is_some();
             messages.extend(page.messages);
@@ -225,7 +227,7 @@ impl<'a> Tracer<'a> {
         ids.map(|id| id.as_uuid()).collect()
     }
 
-    async fn add_sagas(&mut self, inbox: &Inbox<'_>) -> Result<(), ServiceError> {
+    async fn add_sagas(&mut self, inbox: &Inbox<'_>) -> Result<(), OperationError> {
         let keys = self.saga_keys(inbox);
         let service = inbox.database.name.as_str();
         self.is_truncated |= keys.len() > MAX_SAGAS;
@@ -244,7 +246,8 @@ impl<'a> Tracer<'a> {
                     self.steps.insert(entry.id, step);
                 }
             }
-            let (service, summary) = (service.to_owned(), saga.summary);
+            let service = service.to_owned();
+            let summary = saga.summary;
             self.sagas.push(TracedSaga { service, summary });
         }
         Ok(())
@@ -272,8 +275,8 @@ impl<'a> Tracer<'a> {
         list: &ConsumerList,
         ids: &[Uuid],
         parked: &[ParkedMessage],
-    ) -> Result<(), ServiceError> {
-        let calls = inbox.database.read(|reader| reader.calls_of_messages(ids));
+    ) -> Result<(), OperationError> {
+        let calls = read!(inbox.database, calls_of_messages(ids));
         let calls = calls.await?;
         for receipt in inbox.receipts.values().flatten() {
             let step = self.event(receipt.message_id, &receipt.event_type, receipt.at);
@@ -283,10 +286,7 @@ impl<'a> Tracer<'a> {
                 step.service = Some(inbox.database.name.clone());
             }
         }
-        let notes = inbox
-            .database
-            .read(|reader| reader.notes_of_messages(ids))
-            .await?;
+        let notes = read!(inbox.database, notes_of_messages(ids)).await?;
         for (&id, step) in &mut self.steps {
             for mut delivery in inbox.received(id) {
                 let consumer = &delivery.consumer;
@@ -324,7 +324,7 @@ impl<'a> Tracer<'a> {
         &mut self,
         inbox: &Inbox<'_>,
         running: &[RunningMessage],
-    ) -> Result<(), ServiceError> {
+    ) -> Result<(), OperationError> {
         for (producer, event) in &self.sent {
             let Some(step) = self.steps.get_mut(&event.message_id) else {
                 continue;
@@ -377,7 +377,7 @@ impl<'a> Tracer<'a> {
         &mut self,
         database: &Database,
         list: &ConsumerList,
-    ) -> Result<(), ServiceError> {
+    ) -> Result<(), OperationError> {
         let mut open = Vec::new();
         for (id, step) in &mut self.steps {
             let own = step
@@ -393,9 +393,7 @@ impl<'a> Tracer<'a> {
             parked: delivery.parked.as_ref().map(|message| message.id),
             ..JobRef::new(&delivery.consumer, id.as_uuid())
         }));
-        let jobs = database
-            .read(|reader| reader.job_facts(list, &jobs))
-            .await?;
+        let jobs = read!(database, job_facts(list, &jobs)).await?;
         for ((_, delivery), mut job) in open.into_iter().zip(jobs) {
             if job.is_absent
                 && delivery.condition == JobCondition::Duplicate

@@ -20,7 +20,6 @@ mod note;
 pub mod operations;
 mod pause;
 mod purge;
-mod reader;
 pub mod republish;
 pub(crate) mod sagas;
 pub mod schedules;

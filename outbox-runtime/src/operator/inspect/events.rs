@@ -11,7 +11,7 @@ use serde::Serialize;
 use time::OffsetDateTime;
 
 pub use self::details::EventDetails;
-pub(crate) use self::search::{EventSearch, FoundEvents, end_of_window, time_in};
+pub(crate) use self::search::{EventSearch, end_of_window, time_in};
 use super::PublishState;
 use crate::domain::MessageId;
 use crate::operator::operations::Operations;

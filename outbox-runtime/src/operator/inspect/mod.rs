@@ -31,7 +31,6 @@ pub use check::{DatabaseCheck, TableSize};
 pub use consumer_activity::ConsumerActivity;
 pub use consumers::{ConsumerStatus, HandlerState, HandlerStatus, ParkedCounts};
 pub use events::{EventCursor, EventDetails, EventFilter, EventPage, EventSummary, SearchLimit};
-pub(super) use events::{EventSearch, FoundEvents};
 pub use finding::Finding;
 pub use job_queues::JobQueue;
 pub use jobs::RateQueue;

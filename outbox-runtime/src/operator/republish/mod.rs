@@ -25,6 +25,7 @@
 //! after its compensation is an example. [`Republished::passed`] counts them, and [`Republish::skip_passed`] leaves them
 //! out. Don't use it for a handler with `gap = wait`, whose stream waits for them.
 
+mod inbox;
 mod plan;
 mod report;
 mod request;

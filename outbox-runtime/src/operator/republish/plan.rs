@@ -5,9 +5,9 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use super::inbox::Received;
 use super::run::{READING, Republish};
 use crate::operator::operations::OperationError;
-use crate::operator::reader::Received;
 use crate::service::{Service, store_read};
 use crate::store::{Error, EventCriteria, FoundEvent};
 

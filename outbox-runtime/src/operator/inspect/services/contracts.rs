@@ -5,16 +5,16 @@ mod program;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use futures_util::TryFutureExt;
 use futures_util::future::BoxFuture;
 use serde::Serialize;
-use sqlx::error::BoxDynError;
 
+use super::database::read;
 use super::{Database, Services, UnreachableService};
 use crate::error::error_text;
 use crate::operator::check::payloads::{Problem, Program, Table};
 use crate::operator::inspect::Finding;
 use crate::operator::operations::OperationError;
-use crate::service::Service;
 use crate::store::{ConsumerList, RegisteredHandler};
 
 const QUERY_TIMEOUT: Duration = Duration::from_secs(60);
@@ -92,7 +92,7 @@ impl Services {
                 "unknown service `{service}`; add its database first"
             ))
         })?;
-        let list = read(own, |reader| reader.consumer_list()).await?;
+        let list = in_time(own, read!(own, consumer_list())).await?;
         let mut check = ContractCheck::default();
         let mut scan = Scan::default();
         // Due events move from the schedule to the outbox, and from there to parked messages. In this order, an event
@@ -122,7 +122,7 @@ impl Services {
         let others = list.current().filter(|one| !program.replaces(one, &list));
         check.compare(service, &list, others, &published);
         for other in self.databases.iter().filter(|one| one.name != service) {
-            match read(other, |reader| reader.consumer_list()).await {
+            match in_time(other, read!(other, consumer_list())).await {
                 Ok(list) => {
                     check.services.push(other.name.clone());
                     check.compare(&other.name, &list, list.current(), &published);
@@ -151,7 +151,7 @@ impl Scan {
         let mut before = i64::MAX;
         let name = table.as_str();
         loop {
-            let page = read(database, |reader| reader.payload_page(name, before)).await?;
+            let page = in_time(database, read!(database, payload_page(name, before))).await?;
             if page.is_empty() {
                 return Ok((counts, false));
             }
@@ -226,15 +226,12 @@ impl ContractCheck {
     }
 }
 
-fn read<'a, T: Send + 'a, F: Future<Output = Result<T, BoxDynError>> + Send + 'a>(
-    database: &'a Database,
-    query: impl FnOnce(&'a Service) -> F,
-) -> BoxFuture<'a, Result<T, OperationError>> {
-    database.read(|reader| {
-        let query = tokio::time::timeout(QUERY_TIMEOUT, query(reader));
-        Box::pin(async {
-            let timed_out = |_| format!("a query timed out after {QUERY_TIMEOUT:?}");
-            query.await.map_err(timed_out)?
-        })
-    })
+async fn in_time<T: Send>(
+    database: &Database,
+    query: BoxFuture<'_, Result<T, OperationError>>,
+) -> Result<T, OperationError> {
+    let timed_out = |_| format!("a query timed out after {QUERY_TIMEOUT:?}");
+    database
+        .named(tokio::time::timeout(QUERY_TIMEOUT, query).map_err(timed_out))
+        .await?
 }

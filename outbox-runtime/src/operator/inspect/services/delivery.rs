@@ -234,7 +234,7 @@ impl<'a> Inbox<'a> {
         if handlers.is_empty() {
             return Ok(None);
         }
-        let message = producer.read(|reader| reader.message(event.position));
+        let message = producer.message(event.position);
         let Some(message) = message.await? else {
             return Ok(None);
         };
@@ -247,11 +247,12 @@ impl<'a> Inbox<'a> {
         let (Some(handler), Some(key)) = (handler, key) else {
             return Ok(None);
         };
-        let owner = self
-            .database
-            .read(|reader| reader.key_owner(consumer, key.clone()));
+        let keys = [key];
+        let owner = read!(self.database, key_owners(consumer, &keys))
+            .await?
+            .pop();
         let own = handler.deciding_content(&message);
-        Ok(Some(owner.await?.is_some_and(|owner| {
+        Ok(Some(owner.is_some_and(|owner| {
             Content::are_equal(owner.content.as_ref(), own.as_ref())
         })))
     }

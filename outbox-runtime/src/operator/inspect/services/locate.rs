@@ -17,7 +17,7 @@ use crate::operator::operations::MessageRef;
 use crate::operator::operations::OperationError;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::store::{
-    EventConditions, FlowEvent, ParkedMessage, ParkedState, SagaRow, millis_of_time,
+    EventConditions, FlowEvent, ParkedMessage, ParkedState, Probe, SagaRow, millis_of_time,
 };
 
 /// Maximum number of events or parked messages of an aggregate that are read from one table.
@@ -212,7 +212,7 @@ impl Locator<'_> {
                 let Some(key) = key.ok().filter(|_| is_saga) else {
                     continue;
                 };
-                let Some((saga, _)) = database.read(|reader| reader.saga(&key)).await? else {
+                let Some((saga, _)) = database.saga(&key).await? else {
                     continue;
                 };
                 let started = Some(saga.summary.correlation_id).filter(|id| !id.is_empty());
@@ -266,7 +266,9 @@ async fn search_outbox(
             below: i64::MAX,
             limit: MAX_ROWS,
         };
-        let mut found = database.read(|reader| reader.search_events(search)).await?;
+        let mut found = database
+            .named(search.run(&database.operations.service))
+            .await?;
         let mut problem = (found.next)
             .map(|_| format!("Only the newest 1,000 events with this {column} were checked."));
         if found.is_partial {
@@ -276,10 +278,15 @@ async fn search_outbox(
                 found_by == FoundBy::MessageId && event.republished_for.is_none()
             });
             if let (Some(time), None, false) = (time, state, has_original) {
-                let near = database.read(|reader| reader.position_at(time)).await?;
+                let near = read!(database, ids_at(Probe::EventUpTo, &[time]))
+                    .await?
+                    .pop()
+                    .unwrap_or_default();
                 let end = end_of_window(near);
                 search.below = end.min(found.next.unwrap_or(end));
-                let older = database.read(|reader| reader.search_events(search)).await?;
+                let older = database
+                    .named(search.run(&database.operations.service))
+                    .await?;
                 found.events.extend(older.events);
                 searched += ", and 100,000 around the id's time,";
             }

@@ -117,7 +117,7 @@ impl Services {
             let mut by_type = BTreeMap::new();
             while after < last {
                 let up_to = after.saturating_add(MAX_SEARCHED).min(last);
-                let positions = producer.read(|reader| reader.published_positions()).await?;
+                let positions = producer.published_positions().await?;
                 let mut chunk =
                     read!(producer, events_in_range((after, up_to), since, before)).await?;
                 let end = chunk.last().map_or(up_to, |event| event.position);

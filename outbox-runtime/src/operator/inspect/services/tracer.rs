@@ -85,7 +85,7 @@ impl<'a> Tracer<'a> {
             if !self.process.is_history {
                 self.add_sagas(&inbox).await?;
             }
-            let list = database.read(|reader| reader.consumer_list()).await?;
+            let list = read!(database, consumer_list()).await?;
             self.add_received(&inbox, &list, &ids, &parked).await?;
             self.add_missing(&inbox, &running).await?;
             self.add_conditions(database, &list).await?;
@@ -104,8 +104,8 @@ impl<'a> Tracer<'a> {
     }
 
     async fn add_events(&mut self, database: &'a Database) -> Result<(), OperationError> {
-        let positions = database.read(|reader| reader.published_positions()).await?;
-        let readers = database.read(|reader| reader.reader_positions()).await?;
+        let positions = database.published_positions().await?;
+        let readers = database.reader_positions().await?;
         let id = self.correlation_id;
         let service = database.name.as_str();
         self.own_readers
@@ -115,7 +115,7 @@ impl<'a> Tracer<'a> {
         if let Some(branch) = self.branch {
             events.extend(branch.events.get(service).into_iter().flatten().cloned());
         } else if self.process.is_history {
-            tenants = database.read(|reader| reader.tenancy()).await?;
+            tenants = database.tenancy().await?;
         } else {
             events = read!(database, correlated_events(id)).await?;
         }
@@ -232,7 +232,7 @@ impl<'a> Tracer<'a> {
         let service = inbox.database.name.as_str();
         self.is_truncated |= keys.len() > MAX_SAGAS;
         for key in keys.iter().take(MAX_SAGAS) {
-            let Some((saga, start)) = inbox.database.read(|reader| reader.saga(key)).await? else {
+            let Some((saga, start)) = inbox.database.saga(key).await? else {
                 continue;
             };
             let is_own = saga.summary.correlation_id == self.correlation_id;

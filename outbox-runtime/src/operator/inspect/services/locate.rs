@@ -173,9 +173,9 @@ impl Locator<'_> {
             is_found = is_found || !events.is_empty() || !parked.await?.messages.is_empty();
         }
         let mut process = Process::new(id, Some(FoundBy::CorrelationId));
-        // Later requests to an order can have other correlation ids than its own id. And an id such as 17 can also be that
-        // of an unrelated aggregate.
-        if is_aggregate || is_found && id.parse::<Uuid>().is_err() {
+        // Later requests to an order can have other correlation ids than its own id. And a number can also be the id
+        // of an unrelated aggregate. Other ids rarely collide, and the search can read many rows.
+        if is_aggregate || is_found && id.parse::<u64>().is_ok() {
             let matches = self.of_aggregate(id, self.owners(id).await?).await?;
             if !is_aggregate && matches.messages().is_empty() {
                 return Ok(Some(process));

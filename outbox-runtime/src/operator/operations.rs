@@ -82,6 +82,11 @@ impl Operations {
         first.unwrap_or_else(|| name.to_owned())
     }
 
+    /// See [`Outbox::migrate`].
+    pub async fn migrate(&self) -> Result<(), Error> {
+        self.service.migrate().await
+    }
+
     /// See [`Outbox::check_migrations`].
     pub async fn check_migrations(&self) -> Result<(), Error> {
         self.service.store.check_migrations().await

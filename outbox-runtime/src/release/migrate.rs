@@ -1,6 +1,5 @@
 use super::names::Program;
 use super::{Starter, check, outboxes, refuse};
-use crate::operator::operations::Operations;
 use crate::service::Service;
 use crate::store::{Backend, Error};
 use crate::unit_of_work::Outbox;
@@ -29,15 +28,8 @@ impl<DB: Backend> Outbox<DB> {
     }
 }
 
-impl Operations {
-    /// See [`Outbox::migrate`].
-    pub async fn migrate(&self) -> Result<(), Error> {
-        self.service.migrate().await
-    }
-}
-
 impl Service {
-    async fn migrate(&self) -> Result<(), Error> {
+    pub(crate) async fn migrate(&self) -> Result<(), Error> {
         match migrate(self).await {
             Err(error) => Err(self.name_limit(error).await),
             done => done,

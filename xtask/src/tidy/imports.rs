@@ -70,7 +70,7 @@ const LAYERS: &[(&str, &str)] = &[
     ("jobs", "store unit_of_work handler inbox"),
     (
         "operator",
-        "domain error store broker health service unit_of_work handler coordination retention saga relay release",
+        "domain error store broker health service unit_of_work handler coordination retention saga relay release jobs",
     ),
     // The backends: each knows only its port.
     ("store/*", "domain error lock store"),

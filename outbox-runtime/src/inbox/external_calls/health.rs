@@ -79,7 +79,10 @@ impl UnsettledCalls {
                      {} minutes ago",
                     age.as_secs() / 60
                 );
-                HealthReason { warning_code: Some("unsettled_calls".to_owned()), ..HealthReason::new(problem, "run `outbox calls list`") }
+                HealthReason {
+                    warning_code: Some("unsettled_calls".to_owned()),
+                    ..HealthReason::new(problem, "run `outbox calls list`")
+                }
             });
             self.problems
                 .set(&format!("unsettled external call {name}"), reason);

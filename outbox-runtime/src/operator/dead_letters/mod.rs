@@ -65,4 +65,4 @@ pub use run::{Run, Selection};
 const READING: &str = "reading parked messages";
 
 /// The error of [`DeadLetters`].
-pub type DeadLetterError = crate::operations::OperationError;
+pub type DeadLetterError = crate::operator::error::OperationError;

@@ -148,7 +148,8 @@ impl Operations {
         let after = match (kind, resolution) {
             (IncidentKind::LostCommits, Resolution::Accept) => i64::MAX,
             (IncidentKind::LostCommits | IncidentKind::Replay | IncidentKind::ChangedBroker, _) => {
-                let text = "lost commits have no backfill; repair them with `outbox reconcile` and `outbox republish`, then accept";
+                let text = "lost commits have no backfill; repair them with `outbox reconcile` and `outbox republish`, \
+                            then accept";
                 return Err(OperationError::Invalid(text.to_owned()));
             }
             (_, Resolution::BackfillAfter(id)) => id.max(0),

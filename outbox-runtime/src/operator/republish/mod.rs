@@ -36,4 +36,4 @@ pub use request::RepublishRequest;
 pub use run::Republish;
 
 /// The error of a [`Republish`].
-pub type RepublishError = crate::operations::OperationError;
+pub type RepublishError = crate::operator::error::OperationError;

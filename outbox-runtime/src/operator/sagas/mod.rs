@@ -10,4 +10,4 @@ pub use read::Sagas;
 pub use report::{HistoryEntry, SagaDetails, SagaInput, SagaReport, SagaSummary, ScheduledTimeout};
 
 /// The error of [`Sagas`].
-pub type SagasError = crate::operations::OperationError;
+pub type SagasError = crate::operator::error::OperationError;

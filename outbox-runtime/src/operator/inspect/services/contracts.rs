@@ -84,7 +84,8 @@ impl Services {
     ) -> Result<ContractCheck, OperationError> {
         let program = Program::new(ignored);
         if program.decoders.is_empty() {
-            return Err(OperationError::Refused("this program has no event types, so it can't decode payloads; run the check in the service's own program".to_owned()));
+            let text = "this program has no event types, so it can't decode payloads; run the check in the service's own program";
+            return Err(OperationError::Refused(text.to_owned()));
         }
         let own = self.databases.iter().find(|one| one.name == service);
         let own = own.ok_or_else(|| {

@@ -1,5 +1,4 @@
 use std::fmt;
-use std::sync::Arc;
 
 use axum::Router;
 use axum::http::request::Parts;
@@ -12,7 +11,7 @@ use crate::service::Service;
 
 /// The web console for one or more services. The [crate's documentation](crate) has an example.
 ///
-/// It keeps no state between requests, so it works behind a load balancer. Without [`access`](Self::access), it does
+/// Each instance can answer each request, so it works behind a load balancer. Without [`access`](Self::access), it does
 /// not compile:
 ///
 /// ```compile_fail,E0277
@@ -59,7 +58,7 @@ impl<A> Console<A> {
     pub fn service<DB: Backend>(self, outbox: &Outbox<DB>) -> Self {
         let operations = outbox.operations();
         self.service_with(outbox.service(), move || {
-            std::future::ready(Ok(Arc::clone(&operations)))
+            std::future::ready(Ok(operations.clone()))
         })
     }
 
@@ -72,7 +71,7 @@ impl<A> Console<A> {
         open: impl Fn() -> F + Send + Sync + 'static,
     ) -> Self
     where
-        F: Future<Output = Result<Arc<dyn Operations>, String>> + Send + 'static,
+        F: Future<Output = Result<Operations, String>> + Send + 'static,
     {
         let service = Service::new(name.into(), open);
         self.services.retain(|other| other.name != service.name);

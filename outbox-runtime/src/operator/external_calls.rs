@@ -15,12 +15,15 @@ use uuid::Uuid;
 use self::shape::Shape;
 use super::mode::Mode;
 use super::note::Note;
-use crate::domain::{InvalidValue, MessageId};
+use crate::domain::MessageId;
 use crate::handler::HandlerRegistration;
+use crate::operator::operations::{OperationError, Operations};
 use crate::service::{Service, store_read};
 use crate::store::Session;
 use crate::store::commit::storable;
-use crate::store::{Backend, CallRow, CallState, Error, Signal, next_call_key};
+use crate::store::{
+    Backend, CallRow, CallState, Error, JobCondition, JobRef, Signal, next_call_key,
+};
 use crate::unit_of_work::Outbox;
 
 const MAX_LIMIT: u32 = 1_000;
@@ -28,9 +31,9 @@ const SETTLING: &str = "settling an external call";
 
 impl<DB: Backend> Outbox<DB> {
     /// Lists and settles external calls whose result is unknown.
-    pub fn external_calls(&self) -> ExternalCalls<DB> {
+    pub fn external_calls(&self) -> ExternalCalls {
         ExternalCalls {
-            outbox: self.clone(),
+            operations: self.operations(),
         }
     }
 }
@@ -53,9 +56,9 @@ impl<DB: Backend> Outbox<DB> {
 ///     Ok(())
 /// }
 /// ```
-#[derive(Debug)]
-pub struct ExternalCalls<DB: Backend> {
-    outbox: Outbox<DB>,
+#[derive(Debug, Clone)]
+pub struct ExternalCalls {
+    operations: Operations,
 }
 
 /// A call that may have been sent and has no answer. [`ExternalCalls`] has an example.
@@ -154,45 +157,11 @@ pub struct SettlementReport {
     pub answer_fits: Option<bool>,
 }
 
-/// An error when listing or settling external calls.
-#[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
-pub enum ExternalCallsError {
-    /// The limit is out of range.
-    #[error("`limit` must be between 1 and {MAX_LIMIT}, got {0}")]
-    Limit(u32),
-    /// No call has this id.
-    #[error("unknown external call {0}; use an id from the list of unsettled calls")]
-    NotFound(i64),
-    /// The call has an answer, or was certainly not sent.
-    #[error("the result of external call {0} is already known; there is nothing to settle")]
-    AlreadyKnown(i64),
-    /// There was a further request since the call was listed.
-    #[error(
-        "external call {0} has changed since it was listed; list it again, and check it at the provider"
-    )]
-    Changed(i64),
-    /// A request may still be in progress.
-    #[error("a request of external call {id} may be in progress; check again in {wait:?}")]
-    InProgress {
-        /// The id of the call.
-        id: i64,
-        /// The time until its lease ends.
-        wait: Duration,
-    },
-    /// The call's handler could not decode the answer.
-    #[error("invalid answer; use the type that the external call returns")]
-    InvalidAnswer(#[source] InvalidValue),
-    /// The database failed.
-    #[error(transparent)]
-    Store(#[from] Error),
-}
-
-impl<DB: Backend> ExternalCalls<DB> {
+impl ExternalCalls {
     /// Lists up to `limit` unsettled calls in the order of their ids. For the next page, pass the last id as `after`.
     ///
     /// # Errors
-    /// [`ExternalCallsError`] if `limit` is not between 1 and 1,000, or if the database fails.
+    /// [`OperationError`] if `limit` is not between 1 and 1,000, or if the database fails.
     ///
     /// # Cancel safety
     /// Cancel safe: it only reads.
@@ -200,8 +169,8 @@ impl<DB: Backend> ExternalCalls<DB> {
         &self,
         after: Option<i64>,
         limit: u32,
-    ) -> Result<Vec<UnsettledCall>, ExternalCallsError> {
-        self.outbox.inner.list_calls(after, limit).await
+    ) -> Result<Vec<UnsettledCall>, OperationError> {
+        self.operations.list_calls(after, limit).await
     }
 
     /// Reports what [`settle`](Self::settle) would do. It runs the same checks and statements, and rolls back.
@@ -215,9 +184,8 @@ impl<DB: Backend> ExternalCalls<DB> {
         &self,
         id: i64,
         settlement: &Settlement,
-    ) -> Result<SettlementReport, ExternalCallsError> {
-        self.outbox
-            .inner
+    ) -> Result<SettlementReport, OperationError> {
+        self.operations
             .settle_call(id, settlement, Mode::DryRun)
             .await
     }
@@ -228,7 +196,7 @@ impl<DB: Backend> ExternalCalls<DB> {
     /// [`SettlementReport::answer_fits`] of a dry run. An operator's answer can be replaced until its message is handled.
     ///
     /// # Errors
-    /// [`ExternalCallsError`] if the call can't be settled now, if the answer is invalid, or if the database fails.
+    /// [`OperationError`] if the call can't be settled now, if the answer is invalid, or if the database fails.
     ///
     /// # Cancel safety
     /// Cancel safe: it is one transaction.
@@ -237,62 +205,40 @@ impl<DB: Backend> ExternalCalls<DB> {
         id: i64,
         settlement: &Settlement,
         note: Note,
-    ) -> Result<SettlementReport, ExternalCallsError> {
-        self.outbox
-            .inner
+    ) -> Result<SettlementReport, OperationError> {
+        self.operations
             .settle_call(id, settlement, Mode::Apply(note))
             .await
     }
 }
 
-impl Service {
-    pub(crate) async fn list_calls(
+impl Operations {
+    /// See [`ExternalCalls::list`](crate::external_calls::ExternalCalls::list).
+    pub async fn list_calls(
         &self,
         after: Option<i64>,
         limit: u32,
-    ) -> Result<Vec<UnsettledCall>, ExternalCallsError> {
-        if !(1..=MAX_LIMIT).contains(&limit) {
-            return Err(ExternalCallsError::Limit(limit));
-        }
-        let mut connection = self.connection().await?;
+    ) -> Result<Vec<UnsettledCall>, OperationError> {
+        Error::check_range("limit", limit.into(), MAX_LIMIT.into())?;
+        let mut connection = self.service.connection().await?;
         let calls = self
+            .service
             .read_calls(&mut *connection, after.unwrap_or(0), limit.into())
             .await;
         Ok(calls.map_err(Error::database("listing external calls"))?)
     }
 
-    pub(super) async fn read_calls(
-        &self,
-        connection: &mut dyn Session,
-        after: i64,
-        limit: i64,
-    ) -> Result<Vec<UnsettledCall>, sqlx::Error> {
-        let rows = self.store.unsettled_calls(connection, after, limit).await?;
-        let ids = Vec::from_iter(rows.iter().map(|row| row.id));
-        let mut calls = Vec::from_iter(rows.into_iter().map(describe));
-        if calls.is_empty() {
-            return Ok(calls);
-        }
-        for (id, is_retried, aggregate_id, _) in
-            self.store.messages_of_calls(connection, &ids).await?
-        {
-            if let Some(call) = calls.iter_mut().find(|call| call.id == id) {
-                (call.is_retried, call.aggregate_id) =
-                    (is_retried && !call.is_running, aggregate_id);
-            }
-        }
-        Ok(calls)
-    }
-
-    pub(super) async fn settle_call(
+    /// See [`ExternalCalls::settle`](crate::external_calls::ExternalCalls::settle).
+    pub async fn settle_call(
         &self,
         id: i64,
         settlement: &Settlement,
         mode: Mode,
-    ) -> Result<SettlementReport, ExternalCallsError> {
+    ) -> Result<SettlementReport, OperationError> {
         let shape = self.expected_shape(id).await?;
-        let mut transaction = self.begin_write().await?;
-        let (connection, store) = (transaction.connection(), &*self.store);
+        let mut transaction = self.service.begin_write().await?;
+        let connection = transaction.connection();
+        let store = &*self.service.store;
         let report = self
             .plan_settlement(connection, id, settlement, shape)
             .await?;
@@ -300,7 +246,7 @@ impl Service {
             transaction.rollback().await?;
             return Ok(report);
         };
-        let (note, action) = (note.row(self.clock.new_id()), settlement.action());
+        let (note, action) = (note.row(self.service.clock.new_id()), settlement.action());
         store
             .note_call(connection, id, action, note)
             .await
@@ -313,13 +259,13 @@ impl Service {
             action,
             "an operator settled an external call"
         );
-        self.signal_now(Signal::Parked).await;
+        self.service.signal_now(Signal::Parked).await;
         Ok(report)
     }
 
     /// It can read many rows, so it runs before the call is locked.
     async fn expected_shape(&self, id: i64) -> Result<Option<Shape>, Error> {
-        let answers = store_read!(self, SETTLING, earlier_answers(id))?;
+        let answers = store_read!(self.service, SETTLING, earlier_answers(id))?;
         Ok(Shape::of(&answers))
     }
 
@@ -330,10 +276,15 @@ impl Service {
         id: i64,
         settlement: &Settlement,
         shape: Option<Shape>,
-    ) -> Result<SettlementReport, ExternalCallsError> {
-        let (answer, store) = (settlement.answer.as_deref(), &*self.store);
+    ) -> Result<SettlementReport, OperationError> {
+        let answer = settlement.answer.as_deref();
+        let store = &*self.service.store;
         let mut row = match store.lock_call(connection, id).await {
-            Err(sqlx::Error::RowNotFound) => return Err(ExternalCallsError::NotFound(id)),
+            Err(sqlx::Error::RowNotFound) => {
+                return Err(OperationError::NotFound(format!(
+                    "unknown external call {id}; use an id from the list of unsettled calls"
+                )));
+            }
             row => row.map_err(Error::database(SETTLING))?,
         };
         let answer_fits = match check(&row, settlement)? {
@@ -353,7 +304,7 @@ impl Service {
                 .await
                 .map_err(Error::database(SETTLING))?;
             if messages == 0 {
-                return Err(ExternalCallsError::AlreadyKnown(id));
+                return Err(already_known(id));
             }
         }
         let call = describe(row.clone());
@@ -374,27 +325,84 @@ impl Service {
     }
 }
 
+impl Service {
+    pub(super) async fn read_calls(
+        &self,
+        connection: &mut dyn Session,
+        after: i64,
+        limit: i64,
+    ) -> Result<Vec<UnsettledCall>, sqlx::Error> {
+        let rows = self.store.unsettled_calls(connection, after, limit).await?;
+        let ids = Vec::from_iter(rows.iter().map(|row| row.id));
+        let mut calls = Vec::from_iter(rows.into_iter().map(describe));
+        if calls.is_empty() {
+            return Ok(calls);
+        }
+        let messages = self.store.messages_of_calls(connection, &ids).await?;
+        let mut unparked = Vec::new();
+        for call in &mut calls {
+            match messages.iter().find(|one| one.0 == call.id) {
+                Some((_, is_retried, aggregate_id, _)) => {
+                    call.is_retried = *is_retried && !call.is_running;
+                    call.aggregate_id.clone_from(aggregate_id);
+                }
+                None if !call.is_running => unparked.push(call),
+                None => {}
+            }
+        }
+        if !unparked.is_empty() {
+            // The broker redelivers the message of an interrupted call.
+            let list = self.store.consumer_list(connection).await?;
+            let jobs = unparked
+                .iter()
+                .map(|call| JobRef::new(&call.consumer, call.message_id.as_uuid()));
+            let jobs = Vec::from_iter(jobs);
+            let jobs = self.store.job_facts(connection, &list, &jobs).await?;
+            for (call, job) in unparked.into_iter().zip(jobs) {
+                call.is_retried = JobCondition::of(&job) == JobCondition::Interrupted;
+            }
+        }
+        Ok(calls)
+    }
+}
+
 /// Returns whether the type of the answer was checked.
-fn check(row: &CallRow, settlement: &Settlement) -> Result<bool, ExternalCallsError> {
+fn check(row: &CallRow, settlement: &Settlement) -> Result<bool, OperationError> {
     let (id, wait, answer) = (row.id, row.lease, settlement.answer.as_deref());
     match row.state {
-        _ if !wait.is_zero() => return Err(ExternalCallsError::InProgress { id, wait }),
+        _ if !wait.is_zero() => {
+            return Err(OperationError::Refused(format!(
+                "a request of external call {id} may be in progress; check again in {wait:?}"
+            )));
+        }
         CallState::Unknown => {}
         CallState::Settled if answer.is_some() => {}
-        _ => return Err(ExternalCallsError::AlreadyKnown(id)),
+        _ => return Err(already_known(id)),
     }
     let current = (row.key, row.attempts.unsigned_abs());
     if settlement.checked.is_some_and(|checked| checked != current) {
-        return Err(ExternalCallsError::Changed(id));
+        return Err(OperationError::Changed(format!(
+            "external call {id} has changed since it was listed; list it again, and check it at the provider"
+        )));
     }
     let mut calls = HandlerRegistration::all().filter_map(|handler| handler.after);
     match calls.find(|call| call.name == row.name).zip(answer) {
         Some((call, answer)) => {
-            (call.check_answer)(answer).map_err(ExternalCallsError::InvalidAnswer)?;
+            (call.check_answer)(answer).map_err(|error| {
+                OperationError::Invalid(format!(
+                    "invalid answer; use the type that the external call returns: {error}"
+                ))
+            })?;
             Ok(true)
         }
         None => Ok(false),
     }
+}
+
+fn already_known(id: i64) -> OperationError {
+    OperationError::Refused(format!(
+        "the result of external call {id} is already known; there is nothing to settle"
+    ))
 }
 
 fn describe(row: CallRow) -> UnsettledCall {

@@ -24,8 +24,14 @@ impl<DB: Backend> Outbox<DB> {
     /// All migrations run in one transaction, so a cancelled call applies all of them or none. On MySQL, the next call
     /// continues.
     pub async fn migrate(&self) -> Result<(), Error> {
-        match migrate(&self.inner).await {
-            Err(error) => Err(self.inner.name_limit(error).await),
+        self.inner.migrate().await
+    }
+}
+
+impl Service {
+    pub(crate) async fn migrate(&self) -> Result<(), Error> {
+        match migrate(self).await {
+            Err(error) => Err(self.name_limit(error).await),
             done => done,
         }
     }

@@ -54,7 +54,7 @@ impl Args {
         } else {
             let (outbox, mut ids) = (session.one().await?, Vec::new());
             for &id in &self.ids {
-                ids.extend(parked_ids(id, &*outbox).await?);
+                ids.extend(parked_ids(id, &outbox).await?);
             }
             ids.into_iter().collect()
         };
@@ -128,7 +128,7 @@ impl Report for Planned {
             let message = outcome.message.as_ref()?;
             Some([
                 outcome.id.to_string(),
-                message.state.as_str().to_owned(),
+                message.shown_state(),
                 consumer(message.consumer.as_deref()),
                 shorten(&message.event_type, 60),
                 shorten(&or_dash(message.aggregate_id.as_ref()), 60),

@@ -4,9 +4,9 @@ use serde::Serialize;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::error::{DeadLetterError, check_range};
 use super::messages::MAX_COUNT;
-use crate::service::Service;
+use crate::operator::operations::{OperationError, Operations};
+use crate::service::store_read;
 use crate::store::Error;
 
 const READING: &str = "reading the notes of operators";
@@ -32,10 +32,23 @@ pub struct AuditEntry {
     pub consumers: BTreeSet<String>,
     /// The event types of the counted messages.
     pub event_types: BTreeSet<String>,
+    /// The aggregates of the first 5 messages. Version 0.1.28 has not stored them.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub aggregates: BTreeSet<AuditedAggregate>,
     /// The id of the saga.
     pub saga_id: Option<String>,
     /// The external calls that it has settled, until retention removes them.
     pub calls: Vec<SettledCall>,
+}
+
+/// An aggregate in an [`AuditEntry`].
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[non_exhaustive]
+pub struct AuditedAggregate {
+    /// Its type.
+    pub aggregate_type: String,
+    /// Its id.
+    pub aggregate_id: String,
 }
 
 /// An external call in an [`AuditEntry`].
@@ -50,15 +63,22 @@ pub struct SettledCall {
     pub idempotency_key: String,
 }
 
-impl Service {
-    pub(crate) async fn audit(
+impl Operations {
+    /// Whether the audit has a change with this [id](super::Note::with_run).
+    pub async fn has_run(&self, run: Uuid) -> Result<bool, Error> {
+        Ok(!store_read!(self.service, READING, audit_subjects(run, 1))?.is_empty())
+    }
+
+    /// Lists what all operators or one have done, newest first. `limit` is the maximum number of runs, 1 to 10,000.
+    pub async fn audit(
         &self,
         since: OffsetDateTime,
         operator: Option<&str>,
         limit: u32,
-    ) -> Result<Vec<AuditEntry>, DeadLetterError> {
-        check_range("limit", limit, MAX_COUNT)?;
-        let (mut connection, store) = (self.connection().await?, &*self.store);
+    ) -> Result<Vec<AuditEntry>, OperationError> {
+        Error::check_range("limit", limit.into(), MAX_COUNT.into())?;
+        let mut connection = self.service.connection().await?;
+        let store = &*self.service.store;
         let runs = store
             .audit_runs(&mut *connection, since, operator, limit)
             .await
@@ -69,8 +89,9 @@ impl Service {
                 .audit_subjects(&mut *connection, run, MAX_COUNT)
                 .await
                 .map_err(Error::database(READING))?;
-            let (mut messages, mut consumers, mut event_types) =
-                (0, BTreeSet::new(), BTreeSet::new());
+            let mut messages = 0;
+            let mut consumers = BTreeSet::new();
+            let mut event_types = BTreeSet::new();
             for (consumer, event_type, notes) in subjects {
                 if !consumer.is_empty() {
                     consumers.insert(consumer);
@@ -90,7 +111,14 @@ impl Service {
                     idempotency_key,
                 }));
             }
+            let aggregates = store.audit_aggregates(&mut *connection, run).await;
+            let aggregates = aggregates.map_err(Error::database(READING))?.into_iter();
+            let aggregates = aggregates.map(|(aggregate_type, aggregate_id)| AuditedAggregate {
+                aggregate_type,
+                aggregate_id,
+            });
             entries.push(AuditEntry {
+                aggregates: aggregates.collect(),
                 run,
                 at,
                 action,

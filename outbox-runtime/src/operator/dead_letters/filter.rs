@@ -2,8 +2,8 @@ use std::time::Duration;
 
 use time::OffsetDateTime;
 
-use super::error::DeadLetterError;
 use crate::domain::MessageId;
+use crate::operator::operations::OperationError;
 use crate::store::{CauseId, Criteria, ParkedState, RELAY};
 
 /// Limits ages, so that databases can subtract them from the current time.
@@ -11,7 +11,7 @@ const MAX_AGE: Duration = Duration::from_hours(1_000 * 366 * 24);
 
 /// Selects parked messages. Default: all dead ones.
 ///
-/// A message must match all conditions. Text is compared exactly: `%` and `_` are not wildcards.
+/// A message must match all conditions. Names and ids are compared exactly, and `%` and `_` are not wildcards.
 ///
 /// ```
 /// use std::time::Duration;
@@ -96,7 +96,7 @@ impl ParkedFilter {
     }
 
     /// Messages of this [tenant](super::ParkedMessage::tenant). In a service without tenants, the filter fails with
-    /// [`DeadLetterError::NoTenants`].
+    /// [`OperationError::Invalid`].
     pub fn tenant(mut self, tenant: impl Into<String>) -> Self {
         self.tenant = Some(tenant.into());
         self
@@ -126,7 +126,7 @@ impl ParkedFilter {
         self
     }
 
-    /// Messages whose last error contains this text. Case-sensitive.
+    /// Messages whose last error contains this text, in any letter case. SQLite ignores only the case of ASCII letters.
     pub fn cause(mut self, text: impl Into<String>) -> Self {
         self.criteria.cause = Some(text.into());
         self
@@ -154,7 +154,7 @@ impl ParkedFilter {
         self
     }
 
-    pub(super) fn check(&self) -> Result<(), DeadLetterError> {
+    pub(super) fn check(&self) -> Result<(), OperationError> {
         let criteria = &self.criteria;
         let texts = [
             ("event_type", &criteria.event_type),
@@ -167,7 +167,9 @@ impl ParkedFilter {
         ];
         for (parameter, text) in texts {
             if text.as_ref().is_some_and(|text| text.contains('\0')) {
-                return Err(DeadLetterError::Nul { parameter });
+                return Err(OperationError::Invalid(format!(
+                    "the filter's `{parameter}` contains a NUL character; remove it"
+                )));
             }
         }
         Ok(())

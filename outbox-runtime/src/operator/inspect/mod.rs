@@ -31,21 +31,19 @@ pub use check::{DatabaseCheck, TableSize};
 pub use consumer_activity::ConsumerActivity;
 pub use consumers::{ConsumerStatus, HandlerState, HandlerStatus, ParkedCounts};
 pub use events::{EventCursor, EventDetails, EventFilter, EventPage, EventSummary, SearchLimit};
-pub(super) use events::{EventSearch, FoundEvents};
 pub use finding::Finding;
 pub use job_queues::JobQueue;
 pub use jobs::RateQueue;
 pub use known_names::{KnownNames, NameKind};
 pub use pause::Pause;
 pub use readers::ReaderStatus;
-pub(super) use services::Jobs;
 pub use services::{
-    AggregateHistory, ConsumerTotals, DeliveryProgress, DeliveryState, EventDelivery, EventTotals,
-    FoundBy, MissingEvent, ProblemKind, PublishState, Reconciliation, Repair, ServiceError,
-    Services, Trace, TraceProblem, TraceStep, TracedCall, TracedSaga, UnreachableService,
+    AggregateHistory, ConsumerTotals, DeliveryState, EventDelivery, EventTotals, FoundBy,
+    MissingEvent, ProblemKind, PublishState, Reconciliation, Repair, Services, Trace, TraceProblem,
+    TraceStep, TracedCall, TracedSaga, UnreachableService,
 };
 #[cfg(feature = "contracts")]
-pub use services::{ContractCheck, ContractCheckError, PayloadCounts};
+pub use services::{ContractCheck, PayloadCounts};
 pub use status::{CallCounts, InstanceStatus, RelayStatus, ShardStatus, Status};
 pub use subscribers::SubscriberStatus;
 

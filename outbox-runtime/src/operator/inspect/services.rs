@@ -2,7 +2,7 @@
 //!
 //! `delivery.rs` decides what became of an event at each consumer. `tracer.rs` uses that for one business process, and
 //! `reconcile.rs` for a time range. `locate.rs` finds the process of an id, `branch.rs` the part of one aggregate,
-//! `progress.rs` what only takes long, and `problems.rs` where it is stuck. `other_processes.rs` adds the rest of an
+//! and `problems.rs` where it is stuck. `other_processes.rs` adds the rest of an
 //! aggregate. `contracts.rs` checks a release against the databases.
 
 mod branch;
@@ -13,27 +13,22 @@ mod delivery;
 mod locate;
 mod other_processes;
 mod problems;
-mod progress;
 mod reconcile;
 mod repairs;
 mod trace;
 mod tracer;
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use serde::Serialize;
 
 #[cfg(feature = "contracts")]
-pub use self::contracts::{ContractCheck, ContractCheckError, PayloadCounts};
+pub use self::contracts::{ContractCheck, PayloadCounts};
 use self::database::Database;
-pub use self::database::ServiceError;
 pub use self::delivery::{DeliveryState, EventDelivery, PublishState, TracedCall};
 pub use self::locate::FoundBy;
 pub use self::other_processes::AggregateHistory;
 pub use self::problems::{ProblemKind, TraceProblem};
-pub use self::progress::DeliveryProgress;
-pub(crate) use self::progress::Jobs;
 pub use self::reconcile::{ConsumerTotals, EventTotals, MissingEvent, Reconciliation};
 pub use self::repairs::Repair;
 pub use self::trace::{Trace, TraceStep, TracedSaga};
@@ -92,15 +87,16 @@ impl Services {
     }
 
     /// Adds a service, or replaces the one with this name.
-    pub fn add(&mut self, name: impl Into<String>, outbox: Arc<dyn Operations>) {
-        let (name, reader) = (name.into(), outbox.__service().clone());
+    pub fn add(&mut self, name: impl Into<String>, operations: Operations) {
+        let name = name.into();
         self.databases.retain(|other| other.name != name);
-        self.databases.push(Database { name, reader });
+        self.databases.push(Database { name, operations });
     }
 
     /// Adds a service without a connection, so that the results name it.
     pub fn add_unreachable(&mut self, name: impl Into<String>, error: impl Into<String>) {
-        let (service, error) = (name.into(), error.into());
+        let service = name.into();
+        let error = error.into();
         self.unreachable.push(UnreachableService { service, error });
     }
 }

@@ -5,15 +5,16 @@ mod program;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use futures_util::TryFutureExt;
 use futures_util::future::BoxFuture;
 use serde::Serialize;
-use sqlx::error::BoxDynError;
 
-use super::{Database, ServiceError, Services, UnreachableService};
+use super::database::read;
+use super::{Database, Services, UnreachableService};
 use crate::error::error_text;
 use crate::operator::check::payloads::{Problem, Program, Table};
 use crate::operator::inspect::Finding;
-use crate::service::Service;
+use crate::operator::operations::OperationError;
 use crate::store::{ConsumerList, RegisteredHandler};
 
 const QUERY_TIMEOUT: Duration = Duration::from_secs(60);
@@ -54,23 +55,6 @@ pub struct PayloadCounts {
     pub skipped: u64,
 }
 
-/// [`Services::check_contracts`] failed.
-#[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
-pub enum ContractCheckError {
-    /// The program has no `#[domain_event]`.
-    #[error(
-        "this program has no event types, so it can't decode payloads; run the check in the service's own program"
-    )]
-    NoEventTypes,
-    /// No database has this name.
-    #[error("unknown service `{0}`; add its database first")]
-    UnknownService(String),
-    /// The service's own database failed.
-    #[error(transparent)]
-    Database(#[from] ServiceError),
-}
-
 /// What the payloads have shown so far.
 #[derive(Default)]
 struct Scan {
@@ -90,22 +74,28 @@ impl Services {
     /// types in `ignored` are skipped. No finding contains a payload.
     ///
     /// # Errors
-    /// [`ContractCheckError`] if the program has no event types, or the service's database can't be read. A query
+    /// [`OperationError`] if the program has no event types, or the service's database can't be read. A query
     /// times out after a minute.
     pub async fn check_contracts(
         &self,
         service: &str,
         newest: u64,
         ignored: &[String],
-    ) -> Result<ContractCheck, ContractCheckError> {
+    ) -> Result<ContractCheck, OperationError> {
         let program = Program::new(ignored);
         if program.decoders.is_empty() {
-            return Err(ContractCheckError::NoEventTypes);
+            let text = "this program has no event types, so it can't decode payloads; run the check in the service's own program";
+            return Err(OperationError::Refused(text.to_owned()));
         }
         let own = self.databases.iter().find(|one| one.name == service);
-        let own = own.ok_or_else(|| ContractCheckError::UnknownService(service.to_owned()))?;
-        let list = read(own, |reader| reader.consumer_list()).await?;
-        let (mut check, mut scan) = (ContractCheck::default(), Scan::default());
+        let own = own.ok_or_else(|| {
+            OperationError::NotFound(format!(
+                "unknown service `{service}`; add its database first"
+            ))
+        })?;
+        let list = in_time(own, read!(own, consumer_list())).await?;
+        let mut check = ContractCheck::default();
+        let mut scan = Scan::default();
         // Due events move from the schedule to the outbox, and from there to parked messages. In this order, an event
         // that moves during the check is not missed.
         let mut read_table =
@@ -133,7 +123,7 @@ impl Services {
         let others = list.current().filter(|one| !program.replaces(one, &list));
         check.compare(service, &list, others, &published);
         for other in self.databases.iter().filter(|one| one.name != service) {
-            match read(other, |reader| reader.consumer_list()).await {
+            match in_time(other, read!(other, consumer_list())).await {
                 Ok(list) => {
                     check.services.push(other.name.clone());
                     check.compare(&other.name, &list, list.current(), &published);
@@ -157,11 +147,12 @@ impl Scan {
         list: &ConsumerList,
         table: Table,
         limit: u64,
-    ) -> Result<(PayloadCounts, bool), ServiceError> {
-        let (mut counts, mut before) = (PayloadCounts::default(), i64::MAX);
+    ) -> Result<(PayloadCounts, bool), OperationError> {
+        let mut counts = PayloadCounts::default();
+        let mut before = i64::MAX;
         let name = table.as_str();
         loop {
-            let page = read(database, |reader| reader.payload_page(name, before)).await?;
+            let page = in_time(database, read!(database, payload_page(name, before))).await?;
             if page.is_empty() {
                 return Ok((counts, false));
             }
@@ -236,15 +227,12 @@ impl ContractCheck {
     }
 }
 
-fn read<'a, T: Send + 'a, F: Future<Output = Result<T, BoxDynError>> + Send + 'a>(
-    database: &'a Database,
-    query: impl FnOnce(&'a Service) -> F,
-) -> BoxFuture<'a, Result<T, ServiceError>> {
-    database.read(|reader| {
-        let query = tokio::time::timeout(QUERY_TIMEOUT, query(reader));
-        Box::pin(async {
-            let timed_out = |_| format!("a query timed out after {QUERY_TIMEOUT:?}");
-            query.await.map_err(timed_out)?
-        })
-    })
+async fn in_time<T: Send>(
+    database: &Database,
+    query: BoxFuture<'_, Result<T, OperationError>>,
+) -> Result<T, OperationError> {
+    let timed_out = |_| format!("a query timed out after {QUERY_TIMEOUT:?}");
+    database
+        .named(tokio::time::timeout(QUERY_TIMEOUT, query).map_err(timed_out))
+        .await?
 }

@@ -6,11 +6,14 @@ use serde::Serialize;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::database::{Database, ServiceError};
-use super::progress::DeliveryProgress;
+use super::database::Database;
+use super::database::read;
 use crate::domain::{Content, MessageId, Shard};
 use crate::handler::HandlerRegistration;
-use crate::store::{CallState, FlowEvent, ParkedMessage, Receipt, Subscription};
+use crate::operator::operations::OperationError;
+use crate::store::{
+    CallState, FlowEvent, JobCondition, OperatorNote, ParkedMessage, Receipt, Subscription,
+};
 
 /// Whether an event has left the outbox.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -69,9 +72,11 @@ pub struct EventDelivery {
     pub consumer: String,
     /// What became of the event.
     pub state: DeliveryState,
-    /// Why it is not finished, although it is not stuck.
+    /// What its job does, and why.
+    pub condition: JobCondition,
+    /// The condition, if it [is in progress](JobCondition::is_in_progress).
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub progress: Option<DeliveryProgress>,
+    pub progress: Option<JobCondition>,
     /// When it was handled, parked or discarded.
     #[serde(with = "time::serde::rfc3339::option")]
     pub at: Option<OffsetDateTime>,
@@ -84,6 +89,9 @@ pub struct EventDelivery {
     pub parked: Option<ParkedMessage>,
     /// The external calls for the event.
     pub calls: Vec<TracedCall>,
+    /// The requeues and discards of operators, the oldest first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub notes: Vec<OperatorNote>,
 }
 
 /// An external call, without its answer.
@@ -142,8 +150,8 @@ pub(super) struct Inbox<'a> {
 }
 
 impl<'a> Inbox<'a> {
-    pub(super) async fn read(database: &'a Database, ids: &[Uuid]) -> Result<Self, ServiceError> {
-        let mut rows = database.read(|reader| reader.receipts(ids)).await?;
+    pub(super) async fn read(database: &'a Database, ids: &[Uuid]) -> Result<Self, OperationError> {
+        let mut rows = read!(database, receipts(ids)).await?;
         // A message that arrived twice can have several rows. Handled takes precedence, then parked.
         rows.sort_by_key(|row| (row.message_id, row.consumer.clone(), row.is_discarded));
         rows.dedup_by(|a, b| a.message_id == b.message_id && a.consumer == b.consumer);
@@ -153,9 +161,9 @@ impl<'a> Inbox<'a> {
         }
         Ok(Self {
             database,
-            subscriptions: database.read(|reader| reader.subscriptions()).await?,
+            subscriptions: read!(database, subscriptions()).await?,
             receipts,
-            cancelled: database.read(|reader| reader.cancelled_jobs(ids)).await?,
+            cancelled: read!(database, cancelled_jobs(ids)).await?,
         })
     }
 
@@ -183,7 +191,7 @@ impl<'a> Inbox<'a> {
         producer: &Database,
         event: &FlowEvent,
         grace: Duration,
-    ) -> Result<Vec<EventDelivery>, ServiceError> {
+    ) -> Result<Vec<EventDelivery>, OperationError> {
         let mut deliveries = Vec::new();
         for subscription in &self.subscriptions {
             let consumer = &subscription.consumer;
@@ -218,7 +226,7 @@ impl<'a> Inbox<'a> {
         consumer: &str,
         producer: &Database,
         event: &FlowEvent,
-    ) -> Result<Option<bool>, ServiceError> {
+    ) -> Result<Option<bool>, OperationError> {
         let handlers: Vec<_> = HandlerRegistration::all()
             .filter(|one| one.consumer == consumer || one.renamed_from.contains(&consumer))
             .filter(|one| one.event_type == event.event_type)
@@ -226,23 +234,25 @@ impl<'a> Inbox<'a> {
         if handlers.is_empty() {
             return Ok(None);
         }
-        let message = producer.read(|reader| reader.message(event.position));
+        let message = producer.message(event.position);
         let Some(message) = message.await? else {
             return Ok(None);
         };
         let metadata = &message.metadata;
-        let (version, tenants) = (metadata.schema_version, self.database.reader.tenants);
+        let version = metadata.schema_version;
+        let tenants = self.database.operations.service.tenants;
         let handler = handlers.iter().find(|handler| handler.accepts(version));
         let key_of = AssertUnwindSafe(|| handler?.key_of(&message, tenants).ok());
         let key = catch_unwind(key_of).ok().flatten();
         let (Some(handler), Some(key)) = (handler, key) else {
             return Ok(None);
         };
-        let owner = self
-            .database
-            .read(|reader| reader.key_owner(consumer, key.clone()));
+        let keys = [key];
+        let owner = read!(self.database, key_owners(consumer, &keys))
+            .await?
+            .pop();
         let own = handler.deciding_content(&message);
-        Ok(Some(owner.await?.is_some_and(|owner| {
+        Ok(Some(owner.is_some_and(|owner| {
             Content::are_equal(owner.content.as_ref(), own.as_ref())
         })))
     }
@@ -263,7 +273,16 @@ impl<'a> Inbox<'a> {
             group: self.group().to_owned(),
             consumer: consumer.to_owned(),
             state,
+            // The tracer reads the facts of the others.
+            condition: match state {
+                DeliveryState::Handled => JobCondition::Handled,
+                DeliveryState::Duplicate => JobCondition::Duplicate,
+                DeliveryState::Cancelled => JobCondition::Cancelled,
+                DeliveryState::InFlight | DeliveryState::Missing => JobCondition::Sent,
+                _ => JobCondition::Unknown,
+            },
             progress: None,
+            notes: Vec::new(),
             at: None,
             may_be_duplicate: false,
             is_paused: false,

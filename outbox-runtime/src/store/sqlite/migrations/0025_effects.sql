@@ -9,6 +9,7 @@
 --   outbox_recurring.declared_with   the consumers of the app that declares the schedule, as a JSON array
 --   outbox_recurring.omitted_at      when an app with one of them has started without the schedule
 --   outbox_lease.health_reasons      the lines of `health` with their fields, as a JSON array
+--   outbox_operator_note.aggregate_type, aggregate_id  the aggregate of a requeued or discarded message
 
 ALTER TABLE outbox_parked_message ADD COLUMN reason TEXT;
 
@@ -20,6 +21,9 @@ ALTER TABLE inbox_message ADD COLUMN content TEXT;
 ALTER TABLE inbox_call ADD COLUMN content TEXT;
 
 ALTER TABLE inbox_consumer ADD COLUMN moved_at INTEGER;
+
+ALTER TABLE outbox_operator_note ADD COLUMN aggregate_type TEXT;
+ALTER TABLE outbox_operator_note ADD COLUMN aggregate_id TEXT;
 
 -- The view gets the column `reason`.
 DROP VIEW outbox_parked;

@@ -13,7 +13,7 @@ const PASSWORDS: &str = "password passwd pwd passphrase";
 const KEYS: &str = "secret token apikey api_key api-key accesskey access_key accountkey secretkey secret_key private_key signature";
 /// The names of secrets in the query of a URL.
 const IN_QUERY: &str = "pass key subscription-key sig auth jwt";
-const HTTP_SCHEMES: &str = "http https";
+const HTTP_SCHEMES: &str = "http https ws wss";
 /// In these URLs, a user without a password is no secret. In others, it can be a token.
 const USER_SCHEMES: &str = "postgres postgresql mysql mariadb sqlite sip ssh file";
 /// A lower number after a colon is more likely the start of a password.

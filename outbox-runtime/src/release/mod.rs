@@ -54,7 +54,9 @@ pub(crate) async fn check(service: &Service, starter: Starter) -> Result<(), Err
             add_release(&new)
         )?;
     }
-    service.has_checked_keys.store(true, Ordering::Relaxed);
+    if service.tenants.is_some() {
+        service.has_checked_keys.store(true, Ordering::Relaxed);
+    }
     Ok(())
 }
 

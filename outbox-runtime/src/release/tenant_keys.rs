@@ -9,7 +9,7 @@ use std::sync::atomic::Ordering::Relaxed;
 use super::names::row;
 use super::{CHECKING, Change, refuse};
 use crate::service::{Service, store_write};
-use crate::store::{Error, ReleaseRow, Session, SqlResult};
+use crate::store::{Error, ReleaseRow, Session, SqlResult, unless_denied};
 
 /// In the place of a crate's name.
 pub(super) const KEYS_ROW: &str = "@plain_keys";
@@ -21,6 +21,23 @@ impl Service {
     /// Whether it has tenants, and has not compared their declaration with the stored one.
     pub(crate) fn has_unchecked_keys(&self) -> bool {
         self.tenants.is_some() && !self.has_checked_keys.load(Relaxed)
+    }
+
+    /// Checks the keys before the first request, also in a process that has forgotten the declaration. It would give one
+    /// tenant the stored answer of another.
+    pub(crate) async fn check_keys_of_requests(&self) -> Result<(), Error> {
+        if self.tenants.is_some() || self.has_checked_keys.load(Relaxed) {
+            return Ok(());
+        }
+        match Box::pin(self.check_keys(None)).await {
+            // Only a process with tenants needs the privilege.
+            Err(Error::Database { source, .. }) => {
+                unless_denied::<()>(Err(source)).map_err(Error::database(CHECKING))?;
+                self.has_checked_keys.store(true, Relaxed);
+                Ok(())
+            }
+            checked => checked,
+        }
     }
 
     /// Checks the declaration before the first unit of work, in the user's transaction if there is one.

@@ -12,6 +12,7 @@ on_each_database!(
     shared_keys_stop_each_start_and_commit_until_they_are_named,
     #[ci(all)]
     each_change_of_the_keys_must_be_accepted,
+    a_process_without_the_declaration_answers_no_request,
     the_default_stays_valid_after_a_rolled_back_first_use,
     a_mark_that_changes_stored_keys_must_be_accepted,
 );
@@ -112,6 +113,25 @@ async fn each_change_of_the_keys_must_be_accepted<DB: TestDatabase>(fixture: Fix
     );
     let undeclared = TestApp::start(app(&fixture.outbox)).await;
     assert_eq!(refused(undeclared), ["separate keys"]);
+}
+
+async fn a_process_without_the_declaration_answers_no_request<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let key = IdempotencyKey::new("1").unwrap();
+    let request = OnceRequest::new("pay", "admin", &key, &()).unwrap();
+    let declared = outbox(&fixture, tenants());
+    let Once::New(uow) = declared.begin_once(of("blue"), &request).await.unwrap() else {
+        panic!("the request is new");
+    };
+    uow.commit(7).await.unwrap();
+
+    // A tool that only migrates needs no declaration.
+    fixture.outbox.migrate().await.unwrap();
+    for tenant in ["blue", "green"] {
+        let begun = fixture.outbox.begin_once::<i32>(of(tenant), &request).await;
+        assert_eq!(refused(begun), ["separate keys"]);
+    }
 }
 
 /// The declaration is stored in the user's transaction, in which a second call finds it.

@@ -34,7 +34,14 @@ fn an_http_url_keeps_its_scheme_host_and_port() {
     let mut rng = fastrand::Rng::with_seed(1);
     for _ in 0..2_000 {
         let mut pick = |all: &[&'static str]| *rng.choice(all).unwrap();
-        let scheme = pick(&["http://", "https://", "HTTPS://", "Http://", r"https:\/\/"]);
+        let scheme = pick(&[
+            "http://",
+            "https://",
+            "wss://",
+            "HTTPS://",
+            "Http://",
+            r"https:\/\/",
+        ]);
         let user = pick(&["", "", "zq@", "zq:zq@", "zq:@", "zq:z/q@"]);
         let host = pick(&[
             "chat",

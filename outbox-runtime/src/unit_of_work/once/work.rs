@@ -75,8 +75,7 @@ impl<DB: Backend> Outbox<DB> {
     /// # Errors
     /// [`OnceError::KeyReused`] if the key was used with another body, [`OnceError::InProgress`] after
     /// [`max_wait`](OnceRequest::max_wait), [`OnceError::UnreadableAnswer`] if the stored answer is not an `A`,
-    /// [`Error::Context`] if the context is invalid, [`Error::Database`] or
-    /// [`Error::Busy`] if the database fails.
+    /// the errors of [`begin`](Self::begin), [`Error::Database`] or [`Error::Busy`] if the database fails.
     ///
     /// # Cancel safety
     /// Cancelling it has no effect: the key is free again.
@@ -86,6 +85,7 @@ impl<DB: Backend> Outbox<DB> {
         request: &OnceRequest,
     ) -> Result<Once<DB, A>, Error> {
         let context = self.complete(context)?;
+        self.inner.check_keys_of_requests().await?;
         let row = request.row_for(self.inner.tenants, &context);
         self.begin_request(context, row, request.max_wait).await
     }

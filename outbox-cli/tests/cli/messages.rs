@@ -109,7 +109,7 @@ async fn a_cause_is_found_requeued_and_audited<DB: TestDatabase>(fixture: Fixtur
     }
     assert_eq!(
         fields(&read(url, "messages show 1").await),
-        "aggregate_id aggregate_type attempts behind business_key causation_id cause_id consumer correlation_id \
+        "aggregate_id aggregate_type attempts behind business_key causation_id cause_id condition consumer correlation_id \
          discarded_at event_type failed_attempts failing_since first_behind headers id idempotency_key last_cause \
          message_id next_attempt_at notes occurred_at parked_at payload payload_bytes producer reason schema_version \
          sequence state traceparent tracestate waits_behind waits_for_program"

@@ -147,7 +147,7 @@ async fn dead_letters_unknown_calls_and_overdue_sagas_are_warnings<DB: TestDatab
     assert_fields(&status["findings"][0], "code is_critical problem remedy");
     assert_fields(
         &status["consumers"][0],
-        "delay handlers name parked per_second",
+        "conditions delay handlers name parked per_second",
     );
     assert_fields(
         &status["consumers"][0]["parked"],

@@ -39,8 +39,8 @@ struct Tracer<'a> {
     steps: BTreeMap<MessageId, TraceStep>,
     /// The events that are published or pending.
     sent: Vec<(&'a Database, FlowEvent)>,
-    /// Each service with the groups that read its outbox directly.
-    own_readers: BTreeSet<(&'a str, String)>,
+    /// The events that a reader of their outbox has passed, each with the group of that reader.
+    passed: BTreeSet<(MessageId, String)>,
     sagas: Vec<TracedSaga>,
     is_truncated: bool,
 }
@@ -60,7 +60,7 @@ impl Services {
             grace: self.grace,
             steps: BTreeMap::new(),
             sent: Vec::new(),
-            own_readers: BTreeSet::new(),
+            passed: BTreeSet::new(),
             sagas: Vec::new(),
             is_truncated: branch.is_some_and(|branch| branch.is_truncated),
         };
@@ -108,8 +108,6 @@ impl<'a> Tracer<'a> {
         let readers = database.reader_positions().await?;
         let id = self.correlation_id;
         let service = database.name.as_str();
-        self.own_readers
-            .extend(readers.iter().map(|(group, ..)| (service, group.clone())));
         let mut events = Vec::new();
         let mut tenants = None;
         if let Some(branch) = self.branch {
@@ -160,12 +158,14 @@ impl<'a> Tracer<'a> {
             (step.state, step.due_at) = (Some(state), event.due_at);
             step.is_late =
                 is_late && matches!(state, PublishState::Scheduled | PublishState::Pending);
+            let partition = partition_of(event.shard);
+            let own = readers.iter().filter(|one| one.1 == partition);
+            let (passed, behind): (Vec<_>, Vec<_>) = own.partition(|one| one.2 >= event.position);
             if state == PublishState::Pending {
-                let partition = partition_of(event.shard);
-                let own = readers.iter().filter(|one| one.1 == partition);
-                let behind = own.filter(|one| one.2 < event.position);
-                step.unread_by = behind.map(|one| one.0.clone()).collect();
+                step.unread_by = behind.iter().map(|one| one.0.clone()).collect();
             }
+            self.passed
+                .extend(passed.iter().map(|one| (event.message_id, one.0.clone())));
             if matches!(state, PublishState::Pending | PublishState::Published) {
                 self.sent.push((database, event));
             }
@@ -350,11 +350,10 @@ impl<'a> Tracer<'a> {
                 }
             }
             // No broker is between an outbox and its own reader, and one backup has the position and the inbox.
-            let is_passed = !is_unread
-                && producer.name == inbox.database.name
+            let is_passed = producer.name == inbox.database.name
                 && self
-                    .own_readers
-                    .contains(&(&*producer.name, inbox.group().to_owned()));
+                    .passed
+                    .contains(&(event.message_id, inbox.group().to_owned()));
             for mut delivery in deliveries {
                 // The aggregates of running messages are not stored, so each older one can be the reason.
                 let is_busy = earlier.clone().any(|run| run.consumer == delivery.consumer);

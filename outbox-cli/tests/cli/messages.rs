@@ -143,7 +143,7 @@ async fn a_cause_is_found_requeued_and_audited<DB: TestDatabase>(fixture: Fixtur
     let runs = &read(url, "audit").await["runs"];
     assert_eq!(
         fields(&runs[0]),
-        "action aggregates at calls consumers event_types messages operator reason run saga_id"
+        "action at calls consumers event_types messages operator reason run saga_id"
     );
     assert_eq!([&runs[0]["operator"], &runs[1]["operator"]], ["bob", "ada"]);
     outbox(url, "audit --by ada --limit 1")

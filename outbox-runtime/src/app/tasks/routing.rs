@@ -132,7 +132,7 @@ mod tests {
 
     #[tokio::test]
     async fn instances_with_different_routings_are_degraded_until_one_stops() {
-        let outbox = Outbox::new("test", crate::testing::sqlite_pool().await.unwrap());
+        let outbox = crate::Outbox::new("test", crate::testing::sqlite_pool().await.unwrap());
         outbox.migrate().await.unwrap();
         let [first, second] = ["shop", "outbox"].map(|namespace| {
             let routing = Routing {

@@ -182,11 +182,7 @@ impl<DB: TestDatabase> Readers<'_, DB> {
         let dry_run = self
             .json(&format!("messages discard {} --dry-run", listed["id"]))
             .await;
-        let target = &dry_run["sample"][0]["message"];
-        match &target["condition"] {
-            Value::Null => assert_eq!(target["state"], json!(expected.state())),
-            condition => assert_eq!(*condition, name),
-        }
+        assert_eq!(dry_run["sample"][0]["message"]["condition"], name);
 
         let mut counts = BTreeMap::<_, u64>::new();
         for one in all

@@ -186,9 +186,7 @@ impl ChangeMessages {
         let message = outcome.message.as_ref();
         [
             html! { (or_dash(message.map(|it| short(&it.event_type)))) small { "message " (outcome.id) } },
-            or_dash(
-                message.map(|it| badge(it.condition.map_or(Tone::Plain, tone), &it.shown_state())),
-            ),
+            or_dash(message.map(|it| badge(tone(it.condition), &it.condition.to_string()))),
             or_dash(message.map(|it| short(consumer(it.consumer.as_deref())))),
             or_dash(message.and_then(|it| it.aggregate_id.as_deref()).map(short)),
             or_dash(message.map(|it| count(it.behind))),

@@ -248,7 +248,7 @@ impl From<Error> for Failure {
             // After a retry, the inbox shows whether the commit was successful.
             Error::CommitOutcomeUnknown { .. } => FailureKind::Transient,
             // Its inbox row shows whether the transaction was committed early.
-            _ if error.is_transaction_over() => FailureKind::Transient,
+            _ if error.has_cause(Cause::TransactionOver) => FailureKind::Transient,
             _ => error.failure_kind(),
         };
         let cause = match is_version_conflict(&error) {

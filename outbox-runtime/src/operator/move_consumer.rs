@@ -5,13 +5,12 @@
 use std::collections::BTreeSet;
 
 use serde::Serialize;
-use time::OffsetDateTime;
 
 use super::mode::Mode;
 use crate::operator::operations::{OperationError, Operations};
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::service::{store_read, store_write};
-use crate::store::{Backend, Error, MovedPart};
+use crate::store::{Backend, Error, MoveState, MovedPart};
 use crate::unit_of_work::Outbox;
 
 const MOVING: &str = "moving a consumer";
@@ -56,10 +55,16 @@ impl<DB: Backend> Outbox<DB> {
     }
 }
 
-/// The consumer's stored names in the old and the new service, and the later names that the new one must learn.
-type Names = (String, String, Vec<String>);
-/// A move that nothing prevents, and when the consumer last handled a message.
-type Plan = (Names, MoveReport, Option<OffsetDateTime>);
+/// A move that nothing prevents.
+struct MovePlan {
+    /// The consumer's stored name in the old service.
+    old: String,
+    /// Its stored name in the new one.
+    new: String,
+    /// The later names that the new service must learn.
+    later: Vec<String>,
+    state: MoveState,
+}
 
 impl Operations {
     /// See [`Outbox::move_consumer`].
@@ -69,7 +74,17 @@ impl Operations {
         to: &Self,
         mode: Mode,
     ) -> Result<MoveReport, OperationError> {
-        let ((old, new, later), mut report, last_handled) = self.plan_move(consumer, to).await?;
+        let MovePlan {
+            old,
+            new,
+            later,
+            state,
+        } = self.plan_move(consumer, to).await?;
+        let report = MoveReport {
+            dry_run: mode == Mode::DryRun,
+            keys: state.keys,
+            waiting: state.waiting,
+        };
         let Mode::Apply(note) = mode else {
             return Ok(report);
         };
@@ -77,16 +92,15 @@ impl Operations {
         for part in MovedPart::ALL {
             let mut next = Some(String::new());
             while let Some(first) = next {
-                let mut rows =
-                    store_read!(self.service, MOVING, move_page((part, false), &old, &first))?;
+                let mut rows = store_read!(self.service, MOVING, read_moved(part, &old, &first))?;
                 let json = Vec::from_iter(rows.iter().map(|(_, json)| json.as_str())).join(",");
                 let json = format!("[{json}]");
-                store_write!(to.service, MOVING, move_page((part, true), &new, &json))?;
+                store_write!(to.service, MOVING, write_moved(part, &new, &json))?;
                 // The last row of a page is also the first one of the next.
                 next = rows.pop().map(|row| row.0).filter(|last| *last != first);
             }
         }
-        if self.plan_move(consumer, to).await?.2 > last_handled {
+        if self.plan_move(consumer, to).await?.state.last_handled > state.last_handled {
             return Err(still_runs(self.service()));
         }
         for name in &later {
@@ -100,11 +114,10 @@ impl Operations {
         }
         let note = note.row(to.service.clock.new_id());
         store_write!(to.service, MOVING, add_note("move_consumer", &new, note))?;
-        report.dry_run = false;
         Ok(report)
     }
 
-    async fn plan_move(&self, consumer: &str, to: &Self) -> Result<Plan, OperationError> {
+    async fn plan_move(&self, consumer: &str, to: &Self) -> Result<MovePlan, OperationError> {
         self.service.store.check_migrations().await?;
         to.service.store.check_migrations().await?;
         let ours = store_read!(self.service, MOVING, consumer_list())?;
@@ -147,26 +160,25 @@ impl Operations {
         }
         let added = (ours.added_at(old), theirs.added_at(&new));
         let state = store_read!(self.service, MOVING, move_state(old, added))?;
-        let ((keys, waiting), unfinished, last_handled, without_key) = state;
-        if unfinished != (0, 0, 0) {
-            let [parked, sagas, calls] = <[i64; 3]>::from(unfinished).map(i64::unsigned_abs);
+        if state.unfinished != [0; 3] {
+            let [parked, sagas, calls] = state.unfinished;
             return Err(OperationError::Refused(format!(
                 "the consumer has {parked} parked message(s), {sagas} running saga(s) and {calls} unsettled call(s); let it \
                  finish them in the old service, and see `outbox messages list`, `outbox sagas list` and `outbox calls list`"
             )));
-        } else if let Some(newest) = without_key {
+        } else if let Some(newest) = state.without_key {
             return Err(OperationError::Refused(format!(
                 "the old outbox has events up to {newest} for which the consumer has no keys, so the new service would handle \
                  them; remove them with `outbox purge --older-than`"
             )));
         }
-        let report = MoveReport {
-            dry_run: true,
-            keys: keys.unsigned_abs(),
-            waiting: waiting.unsigned_abs(),
-        };
         later.retain(|_| !theirs.knows(&new));
-        Ok(((old.to_owned(), new, later), report, last_handled))
+        Ok(MovePlan {
+            old: old.to_owned(),
+            new,
+            later,
+            state,
+        })
     }
 }
 

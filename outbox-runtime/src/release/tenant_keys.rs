@@ -9,7 +9,7 @@ use std::sync::atomic::Ordering::Relaxed;
 use super::names::row;
 use super::{CHECKING, Change, refuse};
 use crate::service::{Service, store_write};
-use crate::store::{Error, ReleaseRow, Session, SqlResult, unless_denied};
+use crate::store::{Error, ReleaseRow, Session, SqlResult};
 
 /// In the place of a crate's name.
 pub(super) const KEYS_ROW: &str = "@plain_keys";
@@ -31,8 +31,7 @@ impl Service {
         }
         match Box::pin(self.check_keys(None)).await {
             // Only a process with tenants needs the privilege.
-            Err(Error::Database { source, .. }) => {
-                unless_denied::<()>(Err(source)).map_err(Error::database(CHECKING))?;
+            Err(error) if error.lacks_privilege() => {
                 self.has_checked_keys.store(true, Relaxed);
                 Ok(())
             }

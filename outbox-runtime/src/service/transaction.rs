@@ -6,7 +6,7 @@ use tokio::sync::OwnedSemaphorePermit;
 use super::Service;
 use super::connection::{Connection, fault_point};
 use crate::fault::Point;
-use crate::store::{Begin, Driver, Error, Session, TRANSACTION_OVER};
+use crate::store::{Begin, Cause, Driver, Error, Session};
 
 /// Timeout for SQLite's write lock.
 const WRITE_LOCK_TIMEOUT: Duration = Duration::from_secs(30);
@@ -89,8 +89,8 @@ impl WriteTransaction {
         if self.transaction.pooled.is_in_transaction() {
             return Ok(());
         }
-        let text = format!("{TRANSACTION_OVER}: it was rolled back because a savepoint failed");
-        Err(Error::committing(sqlx::Error::Protocol(text)))
+        let text = "the transaction has ended: it was rolled back because a savepoint failed";
+        Err(Error::committing(Cause::Other.error(true, text)))
     }
 
     pub(crate) async fn rollback(self) -> Result<(), Error> {

@@ -65,7 +65,7 @@ pub(crate) use driver::session::{PooledSession, Session};
 pub(crate) use driver::signal::{Signal, Signals};
 pub(crate) use driver::transaction::{Begin, EarlierSettings, ServerState, TransactionStore};
 pub(crate) use driver::value::Value;
-pub(crate) use error::{Cause, TRANSACTION_OVER, classify, unless_denied};
+pub(crate) use error::{Cause, classify, unless_denied};
 pub(crate) use error::{ConflictMark, ErrorClass};
 pub use error::{Error, OnceError, UsageError};
 pub(crate) use inbox::consumer_names::ConsumerNames;
@@ -73,7 +73,7 @@ pub(crate) use inbox::consumers::{ConsumerList, HandlerKey, RegisteredHandler, U
 pub(crate) use inbox::consumers::{MAX_UNSEEN, MIN_UPTIME, SEEN_INTERVAL};
 pub(crate) use inbox::job_row::JobRow;
 pub(crate) use inbox::jobs::{HandlerRow, JobEvent, JobKey, JobRef};
-pub(crate) use inbox::moves::MovedPart;
+pub(crate) use inbox::moves::{MoveState, MovedPart};
 pub(crate) use inbox::outcomes::AwaitedMessage;
 pub use inbox::outcomes::WaitOutcome;
 pub(crate) use inbox::pauses::PauseRow;

@@ -128,7 +128,7 @@ impl Report for Planned {
             let message = outcome.message.as_ref()?;
             Some([
                 outcome.id.to_string(),
-                message.shown_state(),
+                message.condition.to_string(),
                 consumer(message.consumer.as_deref()),
                 shorten(&message.event_type, 60),
                 shorten(&or_dash(message.aggregate_id.as_ref()), 60),

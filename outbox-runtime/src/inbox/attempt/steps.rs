@@ -31,7 +31,7 @@ use crate::inbox::parking::Parking;
 use crate::inbox::prechecks::{AddedHandlers, PrecheckVerdict, Prechecks};
 use crate::inbox::sharing::Sharing;
 use crate::service::{AfterCommit, WriteTransaction, dead_connection};
-use crate::store::{Error, MessageToPark, ParkReason, ParkResult, ReserveResult};
+use crate::store::{Cause, Error, MessageToPark, ParkReason, ParkResult, ReserveResult};
 use crate::unit_of_work::{CommitProgress, WrittenChanges};
 
 /// Maximum time for which a batch of grouped handlers waits for a row. It holds many others, in no order that the rest of
@@ -360,7 +360,7 @@ impl Attempts {
         let next = called.work.commit_with(earlier, after, end.progress).await;
         let next = next.map_err(|error| {
             called.notes.add_error(&error);
-            end.open.is_commit_refused = error.is_transaction_over();
+            end.open.is_commit_refused = error.has_cause(Cause::TransactionOver);
             Failure::of_commit(error).with_notes(&called.notes)
         })?;
         if let Some((next, connected_at)) = next.zip(end.connected_at) {

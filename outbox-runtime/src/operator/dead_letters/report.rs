@@ -5,7 +5,6 @@ use serde::Serialize;
 
 use super::next_step::NextStep;
 use crate::domain::MessageId;
-use crate::jobs::JobState;
 use crate::store::{JobCondition, OperatorAction, ParkedId, ParkedMessage, ParkedState};
 
 /// The report of one chunk, which is one transaction.
@@ -61,9 +60,8 @@ pub struct Target {
     pub consumer: Option<String>,
     /// The state.
     pub state: ParkedState,
-    /// What its job does. `None` if it only waits, because the run itself can change the reason.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub condition: Option<JobCondition>,
+    /// What its job does, or why it waits. An earlier chunk of a real run can have changed that.
+    pub condition: JobCondition,
     /// If it is dead or retrying, how many messages wait behind it. At most 10,000 are counted.
     pub behind: u64,
     /// The first 20 of these messages.
@@ -74,12 +72,6 @@ pub struct Target {
 }
 
 impl Target {
-    /// The condition or else the state, for people.
-    pub fn shown_state(&self) -> String {
-        self.condition
-            .map_or(self.state.as_str().to_owned(), |it| it.to_string())
-    }
-
     pub(super) fn new(message: ParkedMessage, first_behind: Vec<ParkedId>) -> Self {
         // A waiting message may have become the first of its lane by an earlier chunk of this run, but not in a
         // dry run, and both have to report the same.
@@ -96,8 +88,7 @@ impl Target {
             sequence: message.sequence,
             consumer: message.consumer,
             state: message.state,
-            condition: Some(message.condition)
-                .filter(|it| it.state() != JobState::Waiting || *it == JobCondition::Interrupted),
+            condition: message.condition,
             behind: if is_blocking { message.behind } else { 0 },
             first_behind,
         }

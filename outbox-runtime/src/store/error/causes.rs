@@ -2,12 +2,9 @@
 
 use sqlx::error::DatabaseError;
 
-use super::{Cause, Error, OnceError, TRANSACTION_OVER, classify};
+use super::{Cause, Error, OnceError, classify};
 use crate::error::error_text::duplicate_key;
 use crate::store::driver::render::OBJECTS;
-
-/// The error message of a statement whose [`Anchor`](crate::store::Anchor) does not match.
-pub(in crate::store) const LOG_CHANGED: &str = "the outbox has changed since the relay read it";
 
 /// The start of the operation that has violated a declared key. Programs match the fields of [`Error::Database`], so it
 /// can't get another one.
@@ -124,11 +121,6 @@ impl Error {
             || self.has_cause(Cause::LockTimeout)
     }
 
-    /// Whether a commit was refused because its transaction had ended implicitly.
-    pub(crate) fn is_transaction_over(&self) -> bool {
-        matches!(self.of_client(), Some(sqlx::Error::InvalidArgument(text)) if text.starts_with(TRANSACTION_OVER))
-    }
-
     pub(crate) fn is_read_only(&self) -> bool {
         matches!(self, Self::ReadOnly) || self.has_cause(Cause::ReadOnly)
     }
@@ -140,8 +132,7 @@ impl Error {
 
     /// Whether a statement has found that the outbox does not match its [`Anchor`](crate::store::Anchor).
     pub(crate) fn is_log_changed(&self) -> bool {
-        matches!(self.of_client(), Some(sqlx::Error::InvalidArgument(text)) if text == LOG_CHANGED)
-            || self.has_cause(Cause::LogChanged)
+        self.has_cause(Cause::LogChanged)
     }
 
     /// Whether a retry of the unit of work can succeed.

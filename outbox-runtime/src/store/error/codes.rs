@@ -2,12 +2,10 @@
 
 use sqlx::error::DatabaseError;
 
+use super::noticed::Noticed;
 use crate::store::CLASSIFIERS;
 
 const SQLSTATE_LENGTH: usize = 5;
-
-/// The beginning of error messages about a transaction that ended before its commit.
-pub(crate) const TRANSACTION_OVER: &str = "the transaction has ended";
 
 /// What an error of a database means for the runtime.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -36,6 +34,8 @@ pub(crate) enum Cause {
     ReadOnly,
     /// The outbox does not match an [`Anchor`](crate::store::Anchor).
     LogChanged,
+    /// A commit was refused, because a statement had ended its transaction, and may have committed a part of it.
+    TransactionOver,
     DiskFull,
     /// The server, the database or the role allows no further connection.
     ConnectionLimit,
@@ -72,6 +72,9 @@ pub(in crate::store) type Classifier = fn(&(dyn DatabaseError + 'static)) -> Opt
 pub(crate) fn classify(error: &sqlx::Error) -> ErrorClass {
     let (cause, is_transient) = match error {
         sqlx::Error::Database(error) => {
+            if let Some(noticed) = error.try_downcast_ref::<Noticed>() {
+                return noticed.class;
+            }
             // A handler can also return the error of a driver that it uses itself.
             let of_other_driver = || {
                 Some(of_sqlstate(
@@ -83,9 +86,6 @@ pub(crate) fn classify(error: &sqlx::Error) -> ErrorClass {
                 Some(class) => return class,
                 None => (Cause::Other, false),
             }
-        }
-        sqlx::Error::Protocol(message) if message.starts_with(TRANSACTION_OVER) => {
-            (Cause::Other, true)
         }
         sqlx::Error::Io(_)
         | sqlx::Error::Tls(_)

@@ -6,12 +6,35 @@
 use time::OffsetDateTime;
 
 use crate::store::driver::query::Statement;
+use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::driver::statement::Statements;
 use crate::store::{SEEN_INTERVAL, Session, SqlResult, Store};
 
-/// The row of `move_state.sql`, which describes its columns.
-type State = ((i64, i64), (i64, i64, i64), Time, Time);
 type Time = Option<OffsetDateTime>;
+
+/// What a consumer has stored, from `move_state.sql`.
+pub(crate) struct MoveState {
+    pub(crate) keys: u64,
+    /// The parked messages that only wait for a program with the consumer.
+    pub(crate) waiting: u64,
+    /// Its other parked messages, its running sagas and its unsettled calls.
+    pub(crate) unfinished: [i64; 3],
+    pub(crate) last_handled: Time,
+    /// The time of the newest event that a new reader would get although it has no key.
+    pub(crate) without_key: Time,
+}
+
+impl FromRow for MoveState {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            keys: row.read::<i64>()?.unsigned_abs(),
+            waiting: row.read::<i64>()?.unsigned_abs(),
+            unfinished: [row.read()?, row.read()?, row.read()?],
+            last_handled: row.read()?,
+            without_key: row.read()?,
+        })
+    }
+}
 
 /// Selects the statement that reads a kind of rows, and the one that writes them.
 #[derive(Clone, Copy)]
@@ -37,7 +60,7 @@ impl Store {
         connection: &mut dyn Session,
         consumer: &str,
         (began, begins): (Time, Time),
-    ) -> SqlResult<State> {
+    ) -> SqlResult<MoveState> {
         let query = self.sql.move_state.bind(consumer);
         query.bind(began).bind(begins).one(connection).await
     }
@@ -52,18 +75,29 @@ impl Store {
         query.bind(SEEN_INTERVAL).run(connection).await
     }
 
-    /// Reads the page that begins at the place `text`, which is empty for the first one. Returns the place and the JSON
-    /// of each row. With `is_write`, it stores the JSON array `text` instead.
-    pub(crate) async fn move_page(
+    /// Reads the page that begins at the place `first`, which is empty for the first one. Returns the place and the JSON
+    /// of each row.
+    pub(crate) async fn read_moved(
         &self,
         connection: &mut dyn Session,
-        (part, is_write): (MovedPart, bool),
+        part: MovedPart,
         consumer: &str,
-        text: &str,
+        first: &str,
     ) -> SqlResult<Vec<(String, String)>> {
-        let [read, write] = part.0(&self.sql);
-        let query = if is_write { write } else { read }.query();
-        query.bind(consumer).bind(text).all(connection).await
+        let [read, _] = part.0(&self.sql);
+        read.bind(consumer).bind(first).all(connection).await
+    }
+
+    /// Stores a JSON array of such rows.
+    pub(crate) async fn write_moved(
+        &self,
+        connection: &mut dyn Session,
+        part: MovedPart,
+        consumer: &str,
+        json: &str,
+    ) -> SqlResult<()> {
+        let [_, write] = part.0(&self.sql);
+        write.bind(consumer).bind(json).run(connection).await
     }
 
     /// Whether a consumer is new in this service, and no move has brought its keys.

@@ -4,42 +4,13 @@ use sqlx::mysql::{MySql, MySqlConnection};
 use sqlx::{Executor, Pool};
 
 use crate::store::driver::row::decode;
+use crate::store::upkeep::migration::migrations;
 use crate::store::{Dialect, Error, MigrationStore, Names, SqlResult, TransactionStore};
 
 const CHECKING: &str = "checking the server and its connections";
 
 impl MigrationStore for MySql {
-    const MIGRATIONS: &'static [(i64, &'static str, &'static str)] = &[
-        (12, "outbox", include_str!("migrations/0012_outbox.sql")),
-        (13, "requests", include_str!("migrations/0013_requests.sql")),
-        (
-            14,
-            "sequences",
-            include_str!("migrations/0014_sequences.sql"),
-        ),
-        (
-            15,
-            "subscriptions",
-            include_str!("migrations/0015_subscriptions.sql"),
-        ),
-        (
-            16,
-            "recurring",
-            include_str!("migrations/0016_recurring.sql"),
-        ),
-        (17, "delays", include_str!("migrations/0017_delays.sql")),
-        (18, "settings", include_str!("migrations/0018_settings.sql")),
-        (19, "tenancy", include_str!("migrations/0019_tenancy.sql")),
-        (21, "rates", include_str!("migrations/0021_rates.sql")),
-        (22, "jobs", include_str!("migrations/0022_jobs.sql")),
-        (23, "backlogs", include_str!("migrations/0023_backlogs.sql")),
-        (
-            24,
-            "cancellations",
-            include_str!("migrations/0024_cancellations.sql"),
-        ),
-        (25, "effects", include_str!("migrations/0025_effects.sql")),
-    ];
+    const MIGRATIONS: &'static [(i64, &'static str, &'static str)] = migrations![12 "0012_outbox"];
 
     /// That format never existed here.
     const UPGRADE_OF_FORMAT_1: &'static str = "";

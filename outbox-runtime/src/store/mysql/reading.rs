@@ -8,11 +8,12 @@ use sqlx::Row as _;
 use sqlx::mysql::{MySql, MySqlConnection, MySqlRow};
 
 use super::placeholders::ranges;
-use super::restore::{log_changed, refuse_read_only};
+use super::restore::refuse_read_only;
 use crate::error::error_text::Reason;
 use crate::store::driver::query::Statement;
 use crate::store::driver::row::decode;
 use crate::store::driver::value::as_i64;
+use crate::store::error::log_changed;
 use crate::store::log::stored_message::StoredMessage;
 use crate::store::parking::columns::{DueColumns, into_due};
 use crate::store::{

@@ -2,7 +2,7 @@ use sqlx::mysql::{MySql, MySqlConnection};
 use sqlx::{Executor, Pool};
 
 use super::settings;
-use crate::store::error::LOG_CHANGED;
+use crate::store::error::log_changed;
 use crate::store::{
     Anchor, Cause, Dialect, FindingRow, RestoreStore, SqlResult, TransactionStore, TypedStore,
     classify, created_objects,
@@ -17,10 +17,6 @@ pub(super) async fn refuse_read_only(
         connection.execute("SIGNAL SQLSTATE '25006' SET MESSAGE_TEXT = 'the server is read-only; connect to the primary'").await?;
     }
     Ok(())
-}
-
-pub(super) fn log_changed() -> sqlx::Error {
-    sqlx::Error::InvalidArgument(LOG_CHANGED.to_owned())
 }
 
 /// Fails unless the outbox is on the primary, matches the anchor, and has the position of a shard.

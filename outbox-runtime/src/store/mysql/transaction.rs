@@ -12,8 +12,9 @@ use super::connection::Pooled;
 use super::dialect::{NO_SAVEPOINT, error_number};
 use super::placeholders::Bound;
 use crate::store::driver::row::decode;
-use crate::store::error::TRANSACTION_OVER;
-use crate::store::{Dialect, Names, PooledSession, ServerState, SqlResult, TransactionStore};
+use crate::store::{
+    Cause, Dialect, Names, PooledSession, ServerState, SqlResult, TransactionStore,
+};
 
 /// Begins a transaction with these settings. REPEATABLE READ would lock gaps, and read old rows after a lock.
 macro_rules! begin {
@@ -222,9 +223,8 @@ fn explain_savepoint<T>(result: SqlResult<T>) -> SqlResult<T> {
     match result {
         Err(error) if error_number(&error) == Some(NO_SAVEPOINT) => {
             // It is not transient, because a retry would repeat what DDL has committed.
-            Err(sqlx::Error::InvalidArgument(format!(
-                "{TRANSACTION_OVER}; look for an ignored deadlock, or for COMMIT, ROLLBACK, TRUNCATE or other DDL in your code"
-            )))
+            let text = "the transaction has ended; look for an ignored deadlock, or for COMMIT, ROLLBACK, TRUNCATE or other DDL in your code";
+            Err(Cause::TransactionOver.error(false, text))
         }
         other => other,
     }

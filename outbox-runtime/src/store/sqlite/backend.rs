@@ -18,10 +18,10 @@ use sqlx_core::transaction::TransactionManager;
 
 use super::conversion::Erased;
 use crate::store::driver::backend::split_query;
-use crate::store::error::TRANSACTION_OVER;
 use crate::store::mapping::conversion::{Conversion, WouldChange};
 use crate::store::{
-    Backend, ColumnType, Names, PooledSession, ServerState, SqlResult, TransactionStore, Values,
+    Backend, Cause, ColumnType, Names, PooledSession, ServerState, SqlResult, TransactionStore,
+    Values,
 };
 
 /// The end of SQLite's error for `BEGIN` in a transaction.
@@ -283,7 +283,6 @@ fn explain_commit_error(error: sqlx::Error) -> sqlx::Error {
 }
 
 fn transaction_over() -> sqlx::Error {
-    sqlx::Error::Protocol(format!(
-        "{TRANSACTION_OVER}; look for a failed statement, or a COMMIT or ROLLBACK in your code"
-    ))
+    let text = "the transaction has ended; look for a failed statement, or a COMMIT or ROLLBACK in your code";
+    Cause::Other.error(true, text)
 }

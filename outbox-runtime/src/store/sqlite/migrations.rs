@@ -2,6 +2,7 @@ use std::time::Duration;
 
 use sqlx::{Database, Pool, Sqlite, SqliteConnection};
 
+use crate::store::upkeep::migration::migrations;
 use crate::store::{Error, MigrationStore, Names};
 
 /// The oldest supported version of SQLite. It added `octet_length`. sqlx contains a newer one, but a program can use
@@ -9,41 +10,7 @@ use crate::store::{Error, MigrationStore, Names};
 const OLDEST: (u32, u32) = (3, 43);
 
 impl MigrationStore for Sqlite {
-    const MIGRATIONS: &'static [(i64, &'static str, &'static str)] = &[
-        (1, "outbox", include_str!("migrations/0001_outbox.sql")),
-        (8, "upgrade", include_str!("migrations/0008_upgrade.sql")),
-        (9, "history", include_str!("migrations/0009_history.sql")),
-        (11, "attempts", include_str!("migrations/0011_attempts.sql")),
-        (12, "routing", include_str!("migrations/0012_routing.sql")),
-        (13, "requests", include_str!("migrations/0013_requests.sql")),
-        (
-            14,
-            "sequences",
-            include_str!("migrations/0014_sequences.sql"),
-        ),
-        (
-            15,
-            "subscriptions",
-            include_str!("migrations/0015_subscriptions.sql"),
-        ),
-        (
-            16,
-            "recurring",
-            include_str!("migrations/0016_recurring.sql"),
-        ),
-        (17, "delays", include_str!("migrations/0017_delays.sql")),
-        (18, "settings", include_str!("migrations/0018_settings.sql")),
-        (19, "tenancy", include_str!("migrations/0019_tenancy.sql")),
-        (21, "rates", include_str!("migrations/0021_rates.sql")),
-        (22, "jobs", include_str!("migrations/0022_jobs.sql")),
-        (23, "backlogs", include_str!("migrations/0023_backlogs.sql")),
-        (
-            24,
-            "cancellations",
-            include_str!("migrations/0024_cancellations.sql"),
-        ),
-        (25, "effects", include_str!("migrations/0025_effects.sql")),
-    ];
+    const MIGRATIONS: &'static [(i64, &'static str, &'static str)] = migrations![1 "0001_outbox", 8 "0008_upgrade", 9 "0009_history", 11 "0011_attempts", 12 "0012_routing"];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade_format_1.sql");
 

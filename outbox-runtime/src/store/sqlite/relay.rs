@@ -6,7 +6,7 @@ use super::reading::{read_measured, read_on};
 use super::restore::require;
 use crate::domain::Shard;
 use crate::store::driver::value::as_i64;
-use crate::store::error::LOG_CHANGED;
+use crate::store::error::log_changed;
 use crate::store::{
     Anchor, JournalEntry, LogRead, LogRequest, RelayStore, ShardLease, ShardSet, SqlResult,
     TypedStore, Writers,
@@ -48,7 +48,7 @@ impl RelayStore for Sqlite {
         require(connection, store, anchor).await?;
         let query = store.own.relay_went_back.bind(i64::from(furthest.0));
         if query.bind(furthest.1).has_rows(connection).await? {
-            return Err(sqlx::Error::InvalidArgument(LOG_CHANGED.to_owned()));
+            return Err(log_changed());
         }
         if let Some(entry) = journal {
             sqlx::query(store.own.relay_journal.sql())

@@ -1,6 +1,6 @@
 use sqlx::sqlite::{Sqlite, SqliteConnection};
 
-use crate::store::error::LOG_CHANGED;
+use crate::store::error::log_changed;
 use crate::store::{Anchor, FindingRow, RestoreStore, SqlResult, TypedStore};
 
 /// Fails unless the outbox matches the anchor. Call it after a read, or in the transaction of a write.
@@ -20,7 +20,7 @@ pub(super) async fn require(
         .await?
     {
         true => Ok(()),
-        false => Err(sqlx::Error::InvalidArgument(LOG_CHANGED.to_owned())),
+        false => Err(log_changed()),
     }
 }
 

@@ -100,6 +100,33 @@ impl Applied {
     }
 }
 
+/// Lists the first migrations of a database, and then those that each database has. Their files are in the caller's
+/// folder `migrations`.
+macro_rules! migrations {
+    (@all $($number:literal $file:literal),*) => {
+        &[$(($number, $file.split_at("0000_".len()).1, include_str!(concat!("migrations/", $file, ".sql")))),*]
+    };
+    ($($first:tt)*) => {
+        migrations![
+            @all $($first)*,
+            13 "0013_requests",
+            14 "0014_sequences",
+            15 "0015_subscriptions",
+            16 "0016_recurring",
+            17 "0017_delays",
+            18 "0018_settings",
+            19 "0019_tenancy",
+            21 "0021_rates",
+            22 "0022_jobs",
+            23 "0023_backlogs",
+            24 "0024_cancellations",
+            25 "0025_effects"
+        ]
+    };
+}
+#[allow(unused_imports, reason = "a build can have no database")]
+pub(in crate::store) use migrations;
+
 /// Applies migrations and checks versions.
 pub trait MigrationStore: Dialect + TransactionStore {
     /// The number, name and SQL of each migration, oldest first.

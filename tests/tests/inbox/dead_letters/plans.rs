@@ -3,6 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use outbox_runtime::dead_letters::{
     OperatorAction, Outcome, ParkedFilter, ParkedId, ParkedState, Refusal, Run, Selection, Totals,
 };
+use outbox_runtime::jobs::{JobCondition, JobState};
 use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::dead_letters::stock::{DISCARDED, Parked, count, fill, inbox, note, relay, snapshot};
@@ -133,12 +134,23 @@ async fn a_dry_run_predicts_the_real_run<DB: TestDatabase>(fixture: Fixture<DB>)
             OperatorAction::Discard => dead_letters.discard(selection, note()),
         };
         let (done, done_sums) = outcomes(run.chunk_size(chunk)).await;
-        assert_eq!(done, planned, "{what}");
+        assert_eq!(decisions(&done), decisions(&planned), "{what}");
         assert_eq!(done_sums, sums, "{what}");
         let new_notes = count(&fixture, "outbox_operator_note").await - notes;
         assert_eq!(new_notes.unsigned_abs(), sums.done, "{what}");
         check_effect(&fixture, action, &planned, &before, &what).await;
     }
+}
+
+/// Leaves out why a message waits, because an earlier chunk of a real run can change that.
+fn decisions(outcomes: &[Outcome]) -> Vec<Outcome> {
+    let mut outcomes = outcomes.to_vec();
+    for target in outcomes.iter_mut().filter_map(|one| one.message.as_mut()) {
+        if target.condition.state() == JobState::Waiting {
+            target.condition = JobCondition::TriedNext;
+        }
+    }
+    outcomes
 }
 
 /// The chosen messages changed as they should, and no others, except that a message behind a discarded

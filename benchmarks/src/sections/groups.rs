@@ -35,11 +35,10 @@ async fn book_grouped(
 
 pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let near = bench.server.database("groups").await?;
-    let (few, many) = (
-        &messages(bench.fixed_rows(2_000)),
-        &messages(bench.fixed_rows(20_000)),
-    );
-    let (defaults, mut results) = (&ConsumerOptions::new(), Vec::new());
+    let few = &messages(bench.fixed_rows(2_000));
+    let many = &messages(bench.fixed_rows(20_000));
+    let defaults = &ConsumerOptions::new();
+    let mut results = Vec::new();
     for (database, (connections, workers), place, goal) in [
         (&near, (CONNECTIONS, WORKERS), "", 5.0),
         (&near, SMALL_POOL, ", a pool of 10", 5.0),
@@ -60,10 +59,8 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
         ];
         let measured = bench.measure(sides).await?;
         for (side, how, goal) in [(1, "", 3.5), (2, ", grouped", goal)] {
-            let (name, goal) = (
-                format!("load, save and raise{how}{place}"),
-                Goal::AtLeast(goal),
-            );
+            let name = format!("load, save and raise{how}{place}");
+            let goal = Goal::AtLeast(goal);
             results.push(measured.compare_figures(
                 name,
                 BY_HAND,
@@ -78,10 +75,8 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     for message in &mut hot {
         r#"{"account_id":0,"amount_cents":1,"note":""}"#.clone_into(&mut message.payload);
     }
-    let (outbox, unshared) = (
-        &near.outbox(SMALL_POOL.0).await?,
-        &ConsumerOptions::new().without_shared_commits(),
-    );
+    let outbox = &near.outbox(SMALL_POOL.0).await?;
+    let unshared = &ConsumerOptions::new().without_shared_commits();
     let few = hot.get(..hot.len() / 5).unwrap_or_default();
     let sides = vec![
         side("ours", || rate_with_conflicts(outbox, defaults, few)),

@@ -191,7 +191,8 @@ pub(super) async fn handle_with_failures<DB: Backend>(
         .start()
         .await?;
     app.started().await;
-    let (count, messages) = (messages.len() as u64, messages.to_vec());
+    let count = messages.len() as u64;
+    let messages = messages.to_vec();
     // In a task, like the calls of a relay. Otherwise, each acknowledgement would wake the main thread.
     let publish = tokio::spawn(async move {
         let started = Instant::now();
@@ -255,7 +256,8 @@ async fn work(
     while let Some(message) = messages.get(next.fetch_add(1, Ordering::Relaxed)) {
         let metadata = &message.metadata;
         let sequence = metadata.aggregate.as_ref().map(|one| one.sequence);
-        let (id, payload) = (metadata.message_id.as_uuid(), &message.payload);
+        let id = metadata.message_id.as_uuid();
+        let payload = &message.payload;
         handle_by_hand(&pool, id, sequence, payload, effect).await?;
     }
     Ok(())
@@ -308,7 +310,8 @@ pub(crate) fn messages(count: i64) -> Arc<[Message]> {
 }
 
 fn message(number: i64) -> Message {
-    let (account, before) = (number % ACCOUNTS, number / ACCOUNTS);
+    let account = number % ACCOUNTS;
+    let before = number / ACCOUNTS;
     // Ids of version 7 in ascending order, as a real outbox has them.
     let id = 0x0198_0000_0000_7000_8000_0000_0000_0000 + u128::from(number.unsigned_abs());
     Message {

@@ -79,7 +79,8 @@ impl Setting<'_> {
     }
 
     async fn aggregates(&self, others: &[String]) -> Result<Vec<Comparison>> {
-        let (few, many) = (self.bench.fixed_rows(3_000), self.bench.fixed_rows(20_000));
+        let few = self.bench.fixed_rows(3_000);
+        let many = self.bench.fixed_rows(20_000);
         let defaults = &ConsumerOptions::new();
         let mut sides = vec![
             side("ours", || self.ours(SINGLE, defaults, many)),
@@ -90,7 +91,8 @@ impl Setting<'_> {
                 .iter()
                 .map(|peer| side(peer, move || self.theirs("aggregates", peer, few))),
         );
-        let (measured, mut results) = (self.bench.measure_slow(sides).await?, Vec::new());
+        let measured = self.bench.measure_slow(sides).await?;
+        let mut results = Vec::new();
         for (ours, how, goal) in [
             (0, "default options", Goal::AtLeast(2.5)),
             (1, "grouped", Goal::AtLeast(5.0)),

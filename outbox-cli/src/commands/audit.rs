@@ -42,7 +42,9 @@ impl Args {
     }
 
     async fn read(&self, database: &Database) -> Result<Audit> {
-        let (since, by, limit) = (self.since, self.by.as_deref(), self.limit);
+        let since = self.since;
+        let by = self.by.as_deref();
+        let limit = self.limit;
         let mut runs = database.open().await?.audit(since, by, limit + 1).await?;
         let has_more = runs.len() > limit as usize;
         runs.truncate(limit as usize);

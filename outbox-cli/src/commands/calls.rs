@@ -93,7 +93,8 @@ async fn list(database: &Database, after: Option<i64>, limit: u32) -> Result<Lis
 
 impl SettleArgs {
     async fn settle(&self, session: &Session) -> Result<Severity> {
-        let (outbox, id) = (&session.one().await?, self.id);
+        let outbox = &session.one().await?;
+        let id = self.id;
         let settlement = &match &self.happened {
             Some(answer) => {
                 let ChangeArgs { yes, dry_run, .. } = self.change;

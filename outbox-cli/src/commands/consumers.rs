@@ -101,7 +101,9 @@ impl Report for List<'_> {
         } in &self.consumers
         {
             if let Some(pause) = paused {
-                let (since, operator, reason) = (time(pause.since), &pause.operator, &pause.reason);
+                let since = time(pause.since);
+                let operator = &pause.operator;
+                let reason = &pause.reason;
                 text.line(format!(
                     "{name} is paused since {since} by {operator}: {reason}"
                 ));

@@ -76,7 +76,8 @@ struct HiddenPanicMessages(Option<PanicHook>);
 
 impl HiddenPanicMessages {
     fn new() -> Self {
-        let (previous, once) = (panic::take_hook(), std::sync::Once::new());
+        let previous = panic::take_hook();
+        let once = std::sync::Once::new();
         panic::set_hook(Box::new(move |panic| {
             if let Some(location) = panic.location() {
                 once.call_once(|| print_error(&format!("a panic at {location}")));

@@ -173,10 +173,8 @@ impl CauseList<'_> {
             text.line("There are more, possibly more frequent ones; increase --limit.");
         }
         if let Some(first) = result.causes.first() {
-            let (mut filter, of_service) = (
-                format!("--cause {}", first.id),
-                option("--service", service),
-            );
+            let mut filter = format!("--cause {}", first.id);
+            let of_service = option("--service", service);
             // Other consumers can have the same cause, and need another repair.
             if let Some(consumer) = first.consumer.as_ref().filter(|name| !name.is_empty()) {
                 filter = format!("{filter} {}", option("--consumer", consumer));

@@ -52,7 +52,8 @@ impl Args {
 /// Lists the migrations of existing tables, and asks for confirmation if there are any.
 async fn confirm(session: &Session) -> Result<()> {
     let plans = session.each(plan).await?;
-    let (mut text, mut is_change) = (Text::default(), false);
+    let mut text = Text::default();
+    let mut is_change = false;
     for (database, plan) in plans.reports() {
         if !plan.is_new && !plan.migrations.is_empty() {
             is_change = true;
@@ -95,7 +96,8 @@ async fn plan(database: &Database) -> Result<Migrated> {
 }
 
 async fn run_on(database: &Database, dry_run: bool) -> Result<Migrated> {
-    let (mut plan, outbox) = (plan(database).await?, database.connect().await?);
+    let mut plan = plan(database).await?;
+    let outbox = database.connect().await?;
     if plan.is_new
         && let Some(others) = OtherOutboxes::find(&outbox).await.likely()
     {

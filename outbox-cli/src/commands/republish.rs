@@ -73,7 +73,8 @@ struct Change<'a> {
 
 impl Args {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
-        let (outbox, mut request) = (session.one().await?, self.request());
+        let outbox = session.one().await?;
+        let mut request = self.request();
         let mut others = Vec::new();
         if self.group.is_some() {
             // The report says if the consumer's database is not among the reachable ones.

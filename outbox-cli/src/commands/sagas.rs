@@ -159,7 +159,9 @@ impl Command {
 
 impl ListArgs {
     async fn list(&self, database: &Database) -> Result<List> {
-        let (outbox, filter, mut sagas) = (database.open().await?, self.filter(), Vec::new());
+        let outbox = database.open().await?;
+        let filter = self.filter();
+        let mut sagas = Vec::new();
         // One more than the limit shows whether there are more.
         let size = u32::try_from(self.limit).unwrap_or(PAGE).min(PAGE - 1) + 1;
         while sagas.len() <= self.limit {
@@ -202,7 +204,9 @@ impl SagaArgs {
     async fn show(&self, session: &Session, show_payload: bool) -> Result<Severity> {
         let databases = session.databases()?;
         let results = join_all(databases.iter().map(|database| self.find(database))).await;
-        let (mut found, mut parked_events, mut errors) = (None, Vec::new(), Vec::new());
+        let mut found = None;
+        let mut parked_events = Vec::new();
+        let mut errors = Vec::new();
         for (database, result) in databases.iter().zip(results) {
             let (details, parked) = match result {
                 Ok(result) => result,
@@ -360,7 +364,8 @@ impl Report for Details {
             );
         }
         for ParkedEvent { service, message } in self.dead_letters() {
-            let (event, id) = (shorten(&message.event_type, 60), message.id);
+            let event = shorten(&message.event_type, 60);
+            let id = message.id;
             text.verdict(
                 Severity::Warning,
                 format!(

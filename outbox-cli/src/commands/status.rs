@@ -77,7 +77,8 @@ impl Args {
     async fn read(&self, database: &Database) -> Result<Overview> {
         let outbox = in_time(database.open_without_warning()).await?;
         let mut status = in_time(outbox.status()).await?;
-        let (mut findings, mut unread) = (Vec::new(), None);
+        let mut findings = Vec::new();
+        let mut unread = None;
         let broker = self.broker.open_for(database).await?;
         if let Some((broker, subscription)) = broker.zip(status.subscription()) {
             match in_time(broker.unread(&subscription)).await {
@@ -193,7 +194,8 @@ impl Overview {
             ));
         }
         if calls.running + calls.unknown > 0 {
-            let (running, unknown) = (count(calls.running), count(calls.unknown));
+            let running = count(calls.running);
+            let unknown = count(calls.unknown);
             let retried = match calls.retried {
                 0 => String::new(),
                 calls => format!(" ({} in automatic retry)", count(calls)),
@@ -211,7 +213,9 @@ impl Overview {
             ));
         }
         for saga in &self.status.sagas {
-            let (name, running, overdue) = (&saga.saga, count(saga.running), count(saga.overdue));
+            let name = &saga.saga;
+            let running = count(saga.running);
+            let overdue = count(saga.overdue);
             fields.push((
                 "saga",
                 format!("{name}: {running} running, {overdue} overdue"),

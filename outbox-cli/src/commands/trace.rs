@@ -129,7 +129,8 @@ fn shown_histories(trace: &Trace) -> &[AggregateHistory] {
 }
 
 fn write_history(text: &mut Text, trace: &Trace, history: &AggregateHistory) {
-    let (title, count) = (history.title(), history.events.len());
+    let title = history.title();
+    let count = history.events.len();
     text.heading(format!("{title}: {count} event(s), the oldest first"));
     if history.may_lack_events {
         text.line("Retention may have removed earlier events.");
@@ -196,7 +197,8 @@ fn write_step(text: &mut Text, trace: &Trace, step: &TraceStep, date: &mut Optio
         detail(format!("republished for {consumer}"));
     }
     for delivery in &step.deliveries {
-        let (recipient, state) = (delivery.recipient(), delivery.describe(step));
+        let recipient = delivery.recipient();
+        let state = delivery.describe(step);
         detail(format!("-> {recipient}: {state}"));
         if delivery.condition == JobCondition::FailedForGood
             && let Some(cause) = delivery
@@ -215,7 +217,9 @@ fn write_step(text: &mut Text, trace: &Trace, step: &TraceStep, date: &mut Optio
             ));
         }
         for call in &delivery.calls {
-            let (id, name, state) = (call.id, &call.name, call.shown_state());
+            let id = call.id;
+            let name = &call.name;
+            let state = call.shown_state();
             detail(format!("   external call {id} {name}: {state}"));
         }
     }
@@ -229,7 +233,8 @@ fn write_sagas(text: &mut Text, trace: &Trace) {
         service, summary, ..
     } in &trace.sagas
     {
-        let (saga, status) = (&summary.saga, status(summary));
+        let saga = &summary.saga;
+        let status = status(summary);
         let service = trace.shown_name(service);
         text.line(format!("{saga} {} in {service}: {status}", summary.id));
         if !summary.timeouts.is_empty() {
@@ -306,7 +311,8 @@ fn advice(trace: &Trace, problem: &TraceProblem) -> Vec<String> {
 }
 
 fn parked_advice(message: &ParkedMessage, service: &str) -> Vec<String> {
-    let (step, mut lines) = (message.next_step(), Vec::new());
+    let step = message.next_step();
+    let mut lines = Vec::new();
     if let Some(cause) = &message.last_cause {
         lines.push(format!("Cause: {}", shorten(cause, MAX_CAUSE)));
     }

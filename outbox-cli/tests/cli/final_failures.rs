@@ -68,7 +68,8 @@ async fn final_failures_are_shown_with_their_errors_and_are_no_problem<DB: TestD
         .without_table_check::<outbox_tests::bank::Account>()
         .select_consumers(|name| name.starts_with("final."));
     let app = app.broker(DatabaseBroker::new(&fixture.outbox)).start();
-    let (_app, url) = (app.await.unwrap(), &fixture.url);
+    let _app = app.await.unwrap();
+    let url = &fixture.url;
     for file in 0..4 {
         raise(&fixture.outbox, UploadWanted { file }).await;
     }
@@ -127,7 +128,8 @@ async fn add_discarded<DB: TestDatabase>(
     age: &str,
     is_final: bool,
 ) {
-    let (time, rows) = (ago::<DB>(age), numbers::<DB>(messages));
+    let time = ago::<DB>(age);
+    let rows = numbers::<DB>(messages);
     let id = uuid::<DB>("00000000-0000-0000-0000-000000000001");
     let own = format!("FROM outbox_parked_message WHERE consumer = '{consumer}'");
     let insert = format!(
@@ -148,7 +150,8 @@ async fn many_discarded_messages_hide_no_final_failure<DB: TestDatabase>(fixture
     add_discarded(&fixture, ("operator", 10_000), "60", false).await;
     let expected = ["recent 2 no disk", "early 1 no disk"];
     let discarded = ParkedFilter::new().states([ParkedState::Discarded]);
-    let (dead_letters, old) = (fixture.outbox.dead_letters(), discarded.consumer("old"));
+    let dead_letters = fixture.outbox.dead_letters();
+    let old = discarded.consumer("old");
     assert_eq!(dead_letters.count(&old).await.unwrap(), 10_000);
     assert_eq!(final_failures(&fixture).await, expected);
 

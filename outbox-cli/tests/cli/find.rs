@@ -43,7 +43,8 @@ fn events(trace: &Trace) -> Vec<String> {
 }
 
 async fn a_process_is_found_by_each_of_its_ids<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (placed, reminded) = (uuid::<DB>(PLACED), uuid::<DB>(REMINDED));
+    let placed = uuid::<DB>(PLACED);
+    let reminded = uuid::<DB>(REMINDED);
     let [first, second, third] = ["30", "20", "10"].map(ago::<DB>);
     let columns = "event_type, aggregate_type, aggregate_id, correlation_id, occurred_at, payload";
     let rows = format!(
@@ -156,7 +157,8 @@ pub async fn listed<DB: TestDatabase>(
     filter: EventFilter,
     limit: u32,
 ) -> Vec<i64> {
-    let (mut positions, mut after) = (Vec::new(), None);
+    let mut positions = Vec::new();
+    let mut after = None;
     let operations = fixture.outbox.operations();
     loop {
         let page = operations.list_events(&filter, after.as_ref(), limit);
@@ -182,7 +184,8 @@ async fn events_are_listed_by_state_in_pages<DB: TestDatabase>(fixture: Fixture<
     );
     fixture.run_sql(&rows).await;
     park(&fixture, "@relay", "id = 3").await;
-    let (all, state) = (EventFilter::new, |state| EventFilter::new().state(state));
+    let all = EventFilter::new;
+    let state = |state| EventFilter::new().state(state);
     let cases: [(_, &[i64]); 10] = [
         (all(), &[12, 11, 10, 9, 8, 7, 6, 5, 4, 3, 2, 1]),
         (state(PublishState::Pending), &[12, 11, 10, 8, 6]),
@@ -240,7 +243,8 @@ async fn activity_shows_an_outage_of_the_relay<DB: TestDatabase>(fixture: Fixtur
     let age = "(1440 - n) * 3600 + 1800";
     let journal =
         "INSERT INTO outbox_journal (instance, from_position, to_position, messages, published_at)";
-    let (instance, published_at) = (uuid::<DB>(PLACED), ago::<DB>(&format!("{age} - 60")));
+    let instance = uuid::<DB>(PLACED);
+    let published_at = ago::<DB>(&format!("{age} - 60"));
     let rows = format!(
         "INSERT INTO outbox_message (shard, event_type, occurred_at, payload)
          SELECT n % 64, 'Ticked', {}, '{{}}' FROM {};

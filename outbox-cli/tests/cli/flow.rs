@@ -115,7 +115,8 @@ fn depths(trace: &Value) -> Value {
 }
 
 async fn a_trace_shows_timeouts_and_operators_as_causes<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (app, url) = (start(&fixture, "kite.saga").await, &fixture.url);
+    let app = start(&fixture, "kite.saga").await;
+    let url = &fixture.url;
     order(&fixture, 1).await;
     app.handle_all().await.unwrap();
     outbox(url, "trace red --grace 1h")
@@ -165,7 +166,8 @@ async fn a_trace_shows_timeouts_and_operators_as_causes<DB: TestDatabase>(fixtur
 }
 
 async fn a_trace_names_what_is_stuck<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (app, url) = (start(&fixture, "kite.bad").await, &fixture.url);
+    let app = start(&fixture, "kite.bad").await;
+    let url = &fixture.url;
     let mut event = envelope(KiteOrdered {
         kite: "red".to_owned(),
     });

@@ -64,10 +64,8 @@ async fn an_invalid_row_names_its_column_and_can_be_corrected<DB: TestDatabase>(
 async fn an_answer_is_compared_with_the_shape_of_earlier_ones<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let (id, calls) = (
-        add_call(&fixture, None).await,
-        fixture.outbox.external_calls(),
-    );
+    let id = add_call(&fixture, None).await;
+    let calls = fixture.outbox.external_calls();
     let check = async |answer| {
         let settlement = Settlement::happened(&answer).unwrap();
         calls.dry_run(id, &settlement).await.unwrap()
@@ -140,7 +138,8 @@ async fn a_reason_of_the_health_keeps_its_own_remedy<DB: TestDatabase>(fixture: 
 
 /// Waits until the first dead letter has this next step, which the command must show instead of a requeue.
 pub async fn expect_step<DB: TestDatabase>(fixture: &Fixture<DB>, step: NextStep, hint: &str) {
-    let (dead_letters, dead) = (fixture.outbox.dead_letters(), ParkedFilter::new());
+    let dead_letters = fixture.outbox.dead_letters();
+    let dead = ParkedFilter::new();
     let mut first;
     eventually!({
         first = dead_letters

@@ -34,7 +34,8 @@ fn fields(trace: &Value, field: &str) -> Value {
 async fn each_event_is_shown_with_its_consumers_and_its_process<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let (app, url) = (start(&fixture, "mail").await, &fixture.url);
+    let app = start(&fixture, "mail").await;
+    let url = &fixture.url;
     for (parcel, plan) in [("p-1", ""), ("p-2", ""), ("p-1", "dead:"), ("p-1", "")] {
         send(&fixture, parcel, plan).await;
     }

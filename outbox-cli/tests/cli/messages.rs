@@ -157,7 +157,8 @@ async fn a_cause_is_found_requeued_and_audited<DB: TestDatabase>(fixture: Fixtur
 
 async fn a_run_leaves_out_what_died_after_its_preview<DB: TestDatabase>(fixture: Fixture<DB>) {
     let app = start(&fixture, &["old", "again"]).await;
-    let (dead_letters, all) = (fixture.outbox.dead_letters(), ParkedFilter::new());
+    let dead_letters = fixture.outbox.dead_letters();
+    let all = ParkedFilter::new();
     let note = || Note::new("ada", "test").unwrap();
     let preview = fixture
         .outbox
@@ -188,7 +189,8 @@ async fn a_purge_keeps_inbox_keys_unless_they_are_named<DB: TestDatabase>(fixtur
         .unwrap();
     fixture.run_sql("INSERT INTO outbox_message (event_type, payload) VALUES ('A', '1'), ('A', '2'), ('A', '3'); \
              UPDATE outbox_shard SET position = 2").await;
-    let (url, purge) = (&fixture.url, "purge --older-than 0s");
+    let url = &fixture.url;
+    let purge = "purge --older-than 0s";
     assert_eq!(
         read(url, "purge --older-than 1d --dry-run").await["rows"]["outbox"],
         0
@@ -240,10 +242,8 @@ async fn a_run_leaves_out_what_aged_or_began_to_fail_after_its_preview<DB: TestD
     fixture: Fixture<DB>,
 ) {
     start(&fixture, &["jam"]).await.shutdown().await.unwrap();
-    let (dead_letters, age) = (
-        fixture.outbox.dead_letters(),
-        std::time::Duration::from_secs(1),
-    );
+    let dead_letters = fixture.outbox.dead_letters();
+    let age = std::time::Duration::from_secs(1);
     let note = || Note::new("ada", "test").unwrap();
     let preview = async |filter: ParkedFilter| {
         fixture

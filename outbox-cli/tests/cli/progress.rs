@@ -76,7 +76,8 @@ async fn expect(url: &str, id: &str, progress: &str, text: &str) {
 }
 
 async fn jobs_are_in_progress_while_they_have_a_worker<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (app, url) = (start(&fixture).await, &fixture.url);
+    let app = start(&fixture).await;
+    let url = &fixture.url;
     enqueue(&fixture, "v-1", "first").await;
     let parked = "SELECT count(*) FROM outbox_parked";
     fixture.wait_for(parked, 1).await;
@@ -109,7 +110,8 @@ async fn jobs_are_in_progress_while_they_have_a_worker<DB: TestDatabase>(fixture
 }
 
 async fn a_cancelled_job_is_neither_handled_nor_stuck<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (context, url) = (MessageContext::new().correlation_id("video"), &fixture.url);
+    let context = MessageContext::new().correlation_id("video");
+    let url = &fixture.url;
     let mut uow = fixture.outbox.begin(context).await.unwrap();
     uow.raise(VideoWanted {}).unwrap();
     let job = uow.job_for("video.render").unwrap();
@@ -179,7 +181,8 @@ async fn a_lane_is_stuck_unless_its_first_message_has_its_turn<DB: TestDatabase>
 async fn a_long_handler_and_the_events_behind_it_are_in_progress<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let (gate, url) = (Gate::default(), &fixture.url);
+    let gate = Gate::default();
+    let url = &fixture.url;
     let app = parcels::app(&fixture, "mail", &gate).broker(DatabaseBroker::new(&fixture.outbox));
     let app = app.start().await.unwrap();
     send(&fixture, "p-1", "wait:").await;

@@ -359,7 +359,8 @@ async fn the_group_of_a_removed_module_is_forgotten<DB: TestDatabase>(fixture: F
 }
 
 async fn a_stopped_reader_is_named_and_forgotten<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (url, broker) = (&fixture.url, DatabaseBroker::new(&fixture.outbox));
+    let url = &fixture.url;
+    let broker = DatabaseBroker::new(&fixture.outbox);
     let subscription = Subscription::new("billing", ["Paid"]).of_partition(0);
     let deliveries = broker.subscribe(subscription).await.unwrap();
     fixture.run_sql(&insert_events("a", 1..=3)).await;

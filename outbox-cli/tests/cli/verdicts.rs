@@ -15,7 +15,8 @@ on_each_database!(
 );
 
 async fn a_trace_covers_all_processes_of_an_aggregate<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (app, url) = (start(&fixture, "label mail").await, &fixture.url);
+    let app = start(&fixture, "label mail").await;
+    let url = &fixture.url;
     for dead in 1..=2 {
         send(&fixture, "p-1", "label:").await;
         fixture.wait_for(DEAD, dead).await;
@@ -58,7 +59,8 @@ async fn a_trace_covers_all_processes_of_an_aggregate<DB: TestDatabase>(fixture:
 }
 
 async fn a_saga_is_stuck_after_the_discard_of_its_request<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (_app, url) = (start(&fixture, "label saga").await, &fixture.url);
+    let _app = start(&fixture, "label saga").await;
+    let url = &fixture.url;
     send(&fixture, "p-1", "").await;
     fixture.wait_for(DEAD, 1).await;
     outbox(url, &format!("messages discard --all {CONFIRMED}"))
@@ -86,7 +88,8 @@ async fn a_saga_is_stuck_after_the_discard_of_its_request<DB: TestDatabase>(fixt
 }
 
 async fn a_dry_run_shows_each_error_and_each_call<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (app, url) = (start(&fixture, "mail pay").await, &fixture.url);
+    let app = start(&fixture, "mail pay").await;
+    let url = &fixture.url;
     for parcel in 1..=25 {
         let status = if parcel == 25 { 410 } else { 401 };
         send(
@@ -139,7 +142,8 @@ async fn a_dry_run_shows_each_error_and_each_call<DB: TestDatabase>(fixture: Fix
 }
 
 async fn a_call_in_automatic_retry_needs_no_operator<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (app, url) = (start(&fixture, "pay").await, &fixture.url);
+    let app = start(&fixture, "pay").await;
+    let url = &fixture.url;
     send(&fixture, "p-1", "unknown").await;
     fixture.wait_for(RETRYING, 1).await;
     app.shutdown().await.unwrap();
@@ -166,7 +170,8 @@ async fn a_call_in_automatic_retry_needs_no_operator<DB: TestDatabase>(fixture: 
 }
 
 async fn an_id_from_the_log_names_a_message_and_its_event<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (app, url) = (start(&fixture, "mail pay").await, &fixture.url);
+    let app = start(&fixture, "mail pay").await;
+    let url = &fixture.url;
     send(
         &fixture,
         "p-1",

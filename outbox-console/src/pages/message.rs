@@ -24,7 +24,9 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
         Ok((details.ok_or_else(not_found)?, ids))
     });
     let (details, others) = found.await?;
-    let (service, message, content) = (service.name.as_str(), &details.message, &details.content);
+    let service = service.name.as_str();
+    let message = &details.message;
+    let content = &details.content;
     let attempts = details.failed_attempts.iter().rev().map(|one| {
         let cause = error(&one.cause);
         [html! { (one.attempt) }, time(one.failed_at), cause]

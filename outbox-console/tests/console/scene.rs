@@ -109,8 +109,10 @@ impl<DB: TestDatabase> Scene<DB> {
     pub async fn with_markup(fixture: Fixture<DB>) -> Self {
         let scene = Self::start(fixture, "trip.").await;
         scene.book(MARKUP).await;
-        let (outbox, note) = (scene.fixture.outbox.operations(), Note::new(MARKUP, MARKUP));
-        let (note, action) = (note.unwrap(), SagaAction::Complete);
+        let outbox = scene.fixture.outbox.operations();
+        let note = Note::new(MARKUP, MARKUP);
+        let note = note.unwrap();
+        let action = SagaAction::Complete;
         scene.book(&format!("{MARKUP}2")).await;
         let mode = Mode::Apply(note.clone());
         let done = outbox.change_saga("trip.saga", MARKUP, &action, mode).await;
@@ -168,7 +170,8 @@ impl<DB: TestDatabase> Scene<DB> {
     pub async fn commit(&self, trip: &str) {
         let context = MessageContext::new().correlation_id(trip);
         let mut uow = self.fixture.outbox.begin(context).await.unwrap();
-        let (trip, card) = (trip.to_owned(), SECRET.to_owned());
+        let trip = trip.to_owned();
+        let card = SECRET.to_owned();
         uow.raise(TripBooked { trip, card }).unwrap();
         uow.commit().await.unwrap();
     }

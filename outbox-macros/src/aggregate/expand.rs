@@ -22,7 +22,8 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
         is_unordered,
         ..
     } = aggregate;
-    let (id, id_type) = (&aggregate.id.field, aggregate.id.id_type());
+    let id = &aggregate.id.field;
+    let id_type = aggregate.id.id_type();
     let raises = aggregate.events.iter().map(|event| {
         let span = error_span(event.span());
         let runtime = &runtime.at(span);
@@ -111,7 +112,8 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
 }
 
 fn stored_copy(aggregate: &Aggregate, runtime: &RuntimePath) -> Option<TokenStream> {
-    let (root, original) = (&aggregate.root, quote!(self));
+    let root = &aggregate.root;
+    let original = quote!(self);
     let fields = aggregate.copied.as_ref()?.iter().map(|field| {
         quote_spanned!(error_span(field.span())=> #field: ::core::clone::Clone::clone(&#original.#field))
     });
@@ -156,7 +158,8 @@ fn event_names(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStream {
 }
 
 fn facts(aggregate: &Aggregate, runtime: &RuntimePath) -> Option<TokenStream> {
-    let (ident, type_name) = (&aggregate.ident, &aggregate.type_name);
+    let ident = &aggregate.ident;
+    let type_name = &aggregate.type_name;
     let events = event_names(aggregate, runtime);
     describe(runtime, &unraw(ident), |path| {
         quote! {

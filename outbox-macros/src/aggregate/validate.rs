@@ -37,7 +37,8 @@ pub(super) fn validate(
         };
         check_arguments(field, is(id), is(root), attribute.custom, diagnostics);
     }
-    let (id, root) = (id?, root?);
+    let id = id?;
+    let root = root?;
     if is_spelled_option(&id.field.ty) {
         diagnostics.error(
             &id.field.ty,
@@ -95,7 +96,9 @@ fn mapping(
         root,
     } = *special;
     let name = snake_case(&unraw(&item.ident));
-    let (mut others, mut children, mut skipped) = (Vec::new(), Vec::new(), Vec::new());
+    let mut others = Vec::new();
+    let mut children = Vec::new();
+    let mut skipped = Vec::new();
     for field in fields.iter().filter(|field| field.ident != id.ident) {
         if field.skip.is_some() {
             skipped.push((field.ident.clone(), field.field.ty.clone()));

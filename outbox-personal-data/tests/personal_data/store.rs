@@ -40,7 +40,8 @@ fn assert_kind(error: PersonalDataError, kind: FailureKind, text: &str) {
 async fn an_erasure_destroys_one_key_and_keeps_its_first_note<DB: TestDatabase>(
     database: KeyDatabase<DB>,
 ) {
-    let (keys, other) = (database.keys().await, database.keys().await);
+    let keys = database.keys().await;
+    let other = database.keys().await;
     let odd = "c-1';--%\\";
     let ada = encrypt(&keys, "c-1", "ada").await;
     let bob = encrypt(&keys, odd, "bob").await;
@@ -210,7 +211,8 @@ async fn a_reader_decrypts_and_changes_nothing<DB: TestDatabase>(database: KeyDa
 }
 
 async fn cancelled_changes_leave_no_lock<DB: TestDatabase>(database: KeyDatabase<DB>) {
-    let (keys, other) = (database.keys().await, database.store(&[OLD]).await);
+    let keys = database.keys().await;
+    let other = database.store(&[OLD]).await;
     for polls in 1..12 {
         // A cancelled operation closes its connection. This opens the next one.
         keys.is_erased(polls).await.unwrap();

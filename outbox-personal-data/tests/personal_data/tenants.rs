@@ -116,7 +116,8 @@ async fn an_erasure_from_before_the_tenants_still_applies<DB: TestDatabase>(
 }
 
 async fn a_process_that_forgets_the_tenant_is_refused<DB: TestDatabase>(database: KeyDatabase<DB>) {
-    let (keys, other) = (database.keys().await, database.keys().await);
+    let keys = database.keys().await;
+    let other = database.keys().await;
     let old = encrypt(&other, ID, "ada").await;
     let blue = keys.for_tenant("blue");
     blue.of(ID).await.unwrap();
@@ -146,7 +147,8 @@ async fn each_id_and_tenant_survives_a_restore_and_a_rotation<DB: TestDatabase>(
     database: KeyDatabase<DB>,
 ) {
     let copy = KeyDatabase::<DB>::new().await;
-    let (lost, keys) = (copy.keys().await, database.keys().await);
+    let lost = copy.keys().await;
+    let keys = database.keys().await;
     let id = &"m".repeat(200);
     let mut tenants = [1, 21, 22, 254, 255].map(|n| "t".repeat(n)).to_vec();
     tenants.extend(["T", "t t", "t@t", "grün"].map(str::to_owned));
@@ -155,7 +157,8 @@ async fn each_id_and_tenant_survives_a_restore_and_a_rotation<DB: TestDatabase>(
         values.push((tenant, encrypt(&lost.for_tenant(tenant), id, tenant).await));
         keys.for_tenant(tenant).of(id).await.unwrap();
     }
-    let (store, copy) = (database.store(&[NEW, OLD]).await, copy.store(&[OLD]).await);
+    let store = database.store(&[NEW, OLD]).await;
+    let copy = copy.store(&[OLD]).await;
     assert_eq!(store.restore_keys_from(&copy).await.unwrap(), 9);
     assert_eq!(store.rotate().await.unwrap(), 18);
     let keys = uncached(store);

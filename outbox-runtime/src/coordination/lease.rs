@@ -74,7 +74,9 @@ impl Lease {
         // Measured before the statement is sent, so that the lease expires here before it expires in the database.
         let renewed_at = Instant::now();
         let connection = writing.connection();
-        let (owner, duration, report) = (self.owner, self.duration, self.report);
+        let owner = self.owner;
+        let duration = self.duration;
+        let report = self.report;
         let used = self.used_list.as_ref();
         let reasons = health.reasons_for_lease();
         let health = HealthReport {

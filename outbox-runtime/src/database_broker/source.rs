@@ -82,10 +82,8 @@ impl Source {
             feeds: Vec::new(),
             wake: Arc::default(),
         });
-        let (feed, wake) = (
-            Arc::new(feed(Arc::clone(&mailbox.wake))),
-            Arc::clone(&mailbox.wake),
-        );
+        let feed = Arc::new(feed(Arc::clone(&mailbox.wake)));
+        let wake = Arc::clone(&mailbox.wake);
         mailbox.feeds.push(Arc::clone(&feed));
         drop(readers);
         wake.notify_one();
@@ -129,7 +127,8 @@ impl Source {
         partitions: &[i16],
     ) -> Result<Takeover, Error> {
         let inbox = wanted.and_then(|one| Some(one.inbox.as_ref()?.id));
-        let (store, failed) = (&*self.service.store, || Error::database(SUBSCRIBING));
+        let store = &*self.service.store;
+        let failed = || Error::database(SUBSCRIBING);
         let takeover = async {
             if !self.service.database.has_schemas && store.names.schema().is_some() {
                 return Err(Error::NoSchemas);

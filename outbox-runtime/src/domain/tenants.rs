@@ -127,7 +127,8 @@ impl Tenants {
     /// The outbox needs a [schema](crate::OutboxBuilder::schema) of its own. The startup check reads the tables of the
     /// tenant `sample`.
     pub fn schemas(mut self, prefix: impl Into<String>, sample: impl Into<String>) -> Self {
-        let (prefix, sample) = (prefix.into(), sample.into());
+        let prefix = prefix.into();
+        let sample = sample.into();
         self.isolation = Some(Isolation::Schemas { prefix, sample });
         self
     }
@@ -344,7 +345,8 @@ mod tests {
         };
         let mut seen = BTreeMap::new();
         for _ in 0..20_000 {
-            let (tenant, value) = (text(), text());
+            let tenant = text();
+            let value = text();
             let mut key = KeyWriter::new();
             key.value(&value);
             let key = tenants.scope(Some(&tenant)).apply(key.finish().unwrap());

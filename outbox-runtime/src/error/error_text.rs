@@ -126,7 +126,8 @@ pub(crate) fn with_causes(error: &(dyn Error + 'static)) -> String {
     let mut text = describe(error);
     let mut current = error;
     while let Some(cause) = current.source().filter(|_| !is_decoding(current)) {
-        let (full, described) = (cause.to_string(), describe(cause));
+        let full = cause.to_string();
+        let described = describe(cause);
         if described != full && text.contains(&full) {
             text = text.replace(&full, &described);
         } else if !text.contains(&described) {

@@ -52,7 +52,8 @@ pub(crate) fn check_range<T: PartialOrd + fmt::Debug>(
     value: T,
     range: RangeInclusive<T>,
 ) -> Option<String> {
-    let (min, max) = (range.start(), range.end());
+    let min = range.start();
+    let max = range.end();
     (!range.contains(&value))
         .then(|| format!("`{option}` must be between {min:?} and {max:?}, got {value:?}"))
 }

@@ -57,7 +57,8 @@ pub(super) fn replace(text: &str, mut parts: Vec<Replacement>) -> Cow<'_, str> {
         return Cow::Borrowed(text);
     }
     parts.sort_by_key(|(part, _)| part.start);
-    let (mut shown, mut done) = (String::new(), 0);
+    let mut shown = String::new();
+    let mut done = 0;
     for (part, replacement) in parts {
         if let Some(before) = text.get(done..part.start) {
             shown.push_str(before);
@@ -79,9 +80,11 @@ fn secrets(text: &str) -> impl Iterator<Item = Replacement> {
 /// Finds the credentials of each HTTP URL, and what follows its port.
 fn in_http_urls(text: &str) -> Vec<Range<usize>> {
     let credentials: HashMap<_, _> = in_urls(text).map(|one| (one.start, one.end + 1)).collect();
-    let (mut parts, mut done) = (Vec::new(), 0);
+    let mut parts = Vec::new();
+    let mut done = 0;
     for (colon, _) in text.match_indices(':') {
-        let (scheme, rest) = (text.split_at(colon).0, text.split_at(colon + 1).1);
+        let scheme = text.split_at(colon).0;
+        let rest = text.split_at(colon + 1).1;
         // JSON can escape a slash.
         let has_slash = rest.trim_start_matches('\\').starts_with('/');
         if colon < done || !has_slash || !ends_with_any(scheme, HTTP_SCHEMES) {
@@ -177,7 +180,8 @@ fn password_length(text: &str, is_web: bool) -> Option<usize> {
     let mut has_port = url_end == 0 || port.parse().is_ok_and(|port: u16| port >= MIN_PORT);
     let mut end = None;
     for (at, _) in text.get(..next_url)?.match_indices('@') {
-        let (before, after) = (text.get(..at)?, text.get(at + 1..)?);
+        let before = text.get(..at)?;
+        let after = text.get(at + 1..)?;
         let rest = after.trim_start_matches(|c: char| c.is_alphanumeric() || "-_.".contains(c));
         let host = after.strip_suffix(rest)?.trim_end_matches('.');
         let is_server = rest.starts_with('/')
@@ -208,7 +212,8 @@ fn password_length(text: &str, is_web: bool) -> Option<usize> {
 fn in_values(text: &str) -> impl Iterator<Item = Range<usize>> {
     text.match_indices(['=', ':'])
         .filter_map(move |(at, separator)| {
-            let (before, after) = (text.get(..at)?, text.get(at + 1..)?);
+            let before = text.get(..at)?;
+            let after = text.get(at + 1..)?;
             let name = before.trim_end().trim_end_matches(['"', '\'', '\\']);
             let value = after.trim_start().trim_start_matches("some(");
             let is_password = ends_with_any(name, PASSWORDS);
@@ -285,7 +290,8 @@ fn in_authorizations(text: &str) -> impl Iterator<Item = Range<usize>> {
         .into_iter()
         .flat_map(|scheme| text.match_indices(scheme));
     schemes.filter_map(|(at, scheme)| {
-        let (before, start) = (text.get(..at)?, at + scheme.len());
+        let before = text.get(..at)?;
+        let start = at + scheme.len();
         let name = before.trim_end_matches([' ', '"', '\'', '\\', ':', '=']);
         let is_header =
             name.ends_with("authorization") && before.get(name.len()..)?.contains([':', '=']);

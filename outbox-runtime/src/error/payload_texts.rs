@@ -61,7 +61,8 @@ fn places(line: &str, text: &str) -> Vec<Range<usize>> {
 
 /// The strings of a payload at any depth, each in the spellings that an error can have. Names of fields are left out.
 fn texts(payload: &str) -> Vec<String> {
-    let (mut texts, mut rest) = (Vec::new(), payload);
+    let mut texts = Vec::new();
+    let mut rest = payload;
     while let Some(quote) = rest.find('"') {
         rest = rest.split_at(quote).1;
         let mut strings = Deserializer::from_str(rest).into_iter::<String>();

@@ -103,7 +103,8 @@ impl ServicePlan {
         message: Uuid,
         attempt: F,
     ) -> TaskLocalFuture<Option<Box<Attempt>>, F> {
-        let (plan, steps) = (lock(&self.plan).clone(), AtomicU32::new(0));
+        let plan = lock(&self.plan).clone();
+        let steps = AtomicU32::new(0);
         ATTEMPT.scope(
             plan.map(|plan| {
                 Box::new(Attempt {
@@ -144,7 +145,8 @@ pub(super) fn end_step() -> bool {
 
 impl Attempt {
     fn end_step(&self) -> bool {
-        let (code, step) = (self.code, self.steps.fetch_add(1, Ordering::SeqCst) + 1);
+        let code = self.code;
+        let step = self.steps.fetch_add(1, Ordering::SeqCst) + 1;
         let mut plan = lock(&self.plan);
         plan.active.insert(code.consumer);
         if plan.is_held {

@@ -82,7 +82,8 @@ impl Context {
 
     /// The consumers for which only another program can read a message.
     pub(super) fn consumers_elsewhere(&self, metadata: &Metadata) -> Vec<String> {
-        let (known, group) = (self.consumers(), &self.handlers.group);
+        let known = self.consumers();
+        let group = &self.handlers.group;
         let consumers = known.of(&metadata.event_type);
         let consumers = consumers.filter(|name| known.names.is_recipient(metadata, group, name));
         let elsewhere = consumers.filter(|name| self.handlers.find(name, metadata).is_none());

@@ -97,10 +97,8 @@ impl<'a> KeyedMessage<'a> {
     }
 
     pub(super) fn other_event(self, owner: &KeyOwner) -> Failure {
-        let (own, first) = (
-            &self.message.metadata,
-            error_text::cause(&owner.event_type, &[], &[]),
-        );
+        let own = &self.message.metadata;
+        let first = error_text::cause(&owner.event_type, &[], &[]);
         let reason = format!(
             "{REUSED_KEY}has the same key, but other content: {first} {} has it, and this is {} {}; requeue it if it \
              needs an effect of its own, or discard it; then change the handler's `key`, or add `shared_key` if only the \
@@ -142,7 +140,9 @@ pub(super) async fn handled_under_former_keys(
     transaction: &mut WriteTransaction,
     messages: &[KeyedMessage<'_>],
 ) -> Result<Vec<Uuid>, Error> {
-    let (mut consumer, mut keys, mut ids) = ("", Vec::new(), Vec::new());
+    let mut consumer = "";
+    let mut keys = Vec::new();
+    let mut ids = Vec::new();
     for keyed in messages {
         consumer = keyed.handler.registration.consumer;
         if let Some(key) = keyed.former_key() {
@@ -184,7 +184,8 @@ pub(super) async fn find_conflict(
         let Some(failure) = owner.and_then(|owner| keyed.conflict_with(owner)) else {
             continue;
         };
-        let (key, id) = (keyed.own_key(), keyed.message.metadata.message_id.as_uuid());
+        let key = keyed.own_key();
+        let id = keyed.message.metadata.message_id.as_uuid();
         let found = context
             .store()
             .has_own_row(transaction.connection(), consumer, &key, id);

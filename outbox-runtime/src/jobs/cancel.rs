@@ -61,7 +61,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// # Cancel safety
     /// See [`UnitOfWork`]. On MySQL, a cancelled call can leave the connection's `innodb_lock_wait_timeout` at 1 s.
     pub async fn cancel_job(&mut self, job: &JobHandle) -> Result<CancelOutcome, Error> {
-        let (service, failed) = (self.outbox().inner.clone(), || Error::database(CANCELLING));
+        let service = self.outbox().inner.clone();
+        let failed = || Error::database(CANCELLING);
         let (store, call): (&Store, _) = (&service.store, check_handlers(job)?);
         let checked = check_stored(store, self.begin_step().await?, job, call).await;
         if !matches!(checked, Err(Error::Database { .. })) {
@@ -155,7 +156,9 @@ async fn write(
     if let Some(has_begun) = earlier.await? {
         return Ok(Some(has_begun));
     }
-    let (mut call_id, mut wakes, mut has_begun) = (stored.row.call_id, true, false);
+    let mut call_id = stored.row.call_id;
+    let mut wakes = true;
+    let mut has_begun = false;
     if let (None, Some(call)) = (call_id, call) {
         call_id = Some(store.add_cancelled_call(connection, key, call.name).await?);
     }
@@ -225,6 +228,7 @@ fn check_handlers(job: &JobHandle) -> Result<Option<&'static CallRegistration>, 
 }
 
 fn refused(job: &JobHandle, reason: &str) -> Error {
-    let (consumer, id) = (&job.consumer, job.message.id);
+    let consumer = &job.consumer;
+    let id = job.message.id;
     Error::CancelRefused(format!("{id} of the consumer {consumer:?}: {reason}"))
 }

@@ -246,7 +246,8 @@ impl Operations {
             transaction.rollback().await?;
             return Ok(report);
         };
-        let (note, action) = (note.row(self.service.clock.new_id()), settlement.action());
+        let note = note.row(self.service.clock.new_id());
+        let action = settlement.action();
         store
             .note_call(connection, id, action, note)
             .await
@@ -368,7 +369,9 @@ impl Service {
 
 /// Returns whether the type of the answer was checked.
 fn check(row: &CallRow, settlement: &Settlement) -> Result<bool, OperationError> {
-    let (id, wait, answer) = (row.id, row.lease, settlement.answer.as_deref());
+    let id = row.id;
+    let wait = row.lease;
+    let answer = settlement.answer.as_deref();
     match row.state {
         _ if !wait.is_zero() => {
             return Err(OperationError::Refused(format!(

@@ -165,10 +165,8 @@ impl Operations {
             transaction.rollback().await?;
             return checked;
         }
-        let (stored, note) = (
-            list.names.stored(consumer),
-            note.row(self.service.clock.new_id()),
-        );
+        let stored = list.names.stored(consumer);
+        let note = note.row(self.service.clock.new_id());
         let (name, changed) = match list.pause_of(stored) {
             None => {
                 let added = store.add_pause(connection, stored, note).await;

@@ -216,7 +216,9 @@ impl Operations {
 impl StreamChange {
     /// The reason for the audit, which has no columns for the stream and its numbers.
     fn reason(&self, note: &Note) -> String {
-        let (stream, number, reason) = (&self.stream, self.number, note.reason());
+        let stream = &self.stream;
+        let number = self.number;
+        let reason = note.reason();
         match self.previous {
             Some(previous) => format!("stream {stream} from {previous} to {number}: {reason}"),
             None => format!("stream {stream} to {number}: {reason}"),

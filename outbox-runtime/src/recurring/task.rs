@@ -85,7 +85,8 @@ impl RecurringTask {
 
     /// Returns `false` if other transactions have locked all due rows.
     async fn raise_due(&self, now: OffsetDateTime) -> Result<bool, Error> {
-        let (service, own) = (&self.service, self.fingerprints());
+        let service = &self.service;
+        let own = self.fingerprints();
         let mut transaction = service.begin_own().await?;
         let connection = transaction.connection();
         let rows = service

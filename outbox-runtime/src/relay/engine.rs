@@ -188,7 +188,8 @@ impl Engine {
     }
 
     fn finish_call(&mut self, result: PublishCallResult) {
-        let (context, shards) = (&self.context, &mut self.shards);
+        let context = &self.context;
+        let shards = &mut self.shards;
         self.publishing
             .finish(context, shards, &mut self.parking, result);
         if self.leases.is_limited() {
@@ -199,7 +200,8 @@ impl Engine {
 
     /// The memory in use, without the rows in the reader.
     fn held(&self) -> Memory {
-        let (lanes, options) = (&self.publishing.lanes, &self.context.options);
+        let lanes = &self.publishing.lanes;
+        let options = &self.context.options;
         let bytes = lanes.held_bytes();
         let uncounted = match bytes < options.max_held_bytes / 4 {
             true => lanes.delayed(),
@@ -359,7 +361,8 @@ impl Engine {
             return Ok(Duration::ZERO);
         }
         let room = self.log.room(&self.context, self.held());
-        let (shards, lanes) = (&self.shards, &mut self.publishing.lanes);
+        let shards = &self.shards;
+        let lanes = &mut self.publishing.lanes;
         self.parking.retry(&self.context, shards, lanes, room).await
     }
 
@@ -389,7 +392,8 @@ impl Engine {
                 self.positions.task.failed(&error, &self.context);
             }
         } else {
-            let (shards, cursors) = (&mut self.shards, &self.log.cursors);
+            let shards = &mut self.shards;
+            let cursors = &self.log.cursors;
             self.positions
                 .store(&self.context, shards, cursors, &self.source);
         }
@@ -416,7 +420,8 @@ impl Engine {
         if let Some(result) = self.positions.result().await {
             self.finish_positions_and_report(result);
         }
-        let (shards, cursors) = (&mut self.shards, &self.log.cursors);
+        let shards = &mut self.shards;
+        let cursors = &self.log.cursors;
         self.positions
             .start(&self.context, shards, cursors, &self.source, true);
         match self.positions.result().await {

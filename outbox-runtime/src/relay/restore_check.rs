@@ -43,7 +43,8 @@ impl RestoreCheck {
     }
 
     fn report(&mut self, context: &Context, check: &LogCheck) {
-        let (service, health) = (&context.service, &context.health);
+        let service = &context.service;
+        let health = &context.health;
         service.report_incident(
             health,
             IncidentKind::ReusedIds,

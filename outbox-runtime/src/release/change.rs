@@ -59,7 +59,9 @@ impl Change {
 
     /// The same for a name that another attribute sets.
     pub(super) fn of_name_in(attribute: &str, place: &str, owner: &str, lost: &Lost<'_>) -> Self {
-        let (kind, name, path) = (lost.kind(), lost.name, &lost.path);
+        let kind = lost.kind();
+        let name = lost.name;
+        let path = &lost.path;
         let (new, remedy) = match lost.successor {
             None => (String::new(), "keep it".to_owned()),
             Some(new) if new == name => (

@@ -123,7 +123,8 @@ impl<'a> Comparison<'a> {
     }
 
     fn handler(&mut self, old: &'a Handler) {
-        let (name, event) = (&old.consumer, &*old.event);
+        let name = &old.consumer;
+        let event = &*old.event;
         let Some(new) = HandlerRegistration::all().find(|own| {
             own.event_type == event
                 && own.accepts(old.versions.1)
@@ -166,7 +167,8 @@ impl<'a> Comparison<'a> {
         };
         self.if_had.extend(renamed.iter().map(change));
         if call.name != old.call {
-            let (old, new) = (&old.call, call.name);
+            let old = &old.call;
+            let new = call.name;
             let text = format!(
                 "the external call `{old}` of the consumer `{name}` is now `{new}`, so a request could be sent again, \
                  with another key; write `name = {old:?}` in `#[external_call]`"
@@ -198,7 +200,8 @@ impl<'a> Comparison<'a> {
         if *old == column.shape {
             return Ok(());
         }
-        let (name, count) = (&column.name, self.changes.len());
+        let name = &column.name;
+        let count = self.changes.len();
         for lost in old.lost_in(&column.shape) {
             // A start does not see the rows of tenants.
             let is_hidden = lost.successor.is_some() && self.rows.service.tenants.is_some();
@@ -227,7 +230,8 @@ impl<'a> Comparison<'a> {
     }
 
     async fn saga(&mut self, name: &str, old: &Saga) -> Result<(), Error> {
-        let (service, id) = (self.rows.service, format!("saga {name}"));
+        let service = self.rows.service;
+        let id = format!("saga {name}");
         let new = self.program.declared().find_map(|one| one.sagas.get(name));
         if new == Some(old) {
             return Ok(());

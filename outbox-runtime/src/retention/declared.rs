@@ -147,7 +147,8 @@ impl Declaration {
     }
 
     async fn store(&self) -> Result<(), Error> {
-        let (store, failed) = (&*self.service.store, || Error::database(STORING));
+        let store = &*self.service.store;
+        let failed = || Error::database(STORING);
         let mut transaction = self.service.begin_with_lock_timeout().await?;
         let connection = transaction.connection();
         let declared = store.declare_retention(connection, &self.rows).await;

@@ -155,10 +155,13 @@ impl CleanerPart {
         leased: bool,
         progress: &mut (dyn FnMut(u64) + Send),
     ) -> Result<Option<Removed>, Error> {
-        let (mut removed, mut refusal, pass) = (Removed::default(), None, self.retention.pass);
+        let mut removed = Removed::default();
+        let mut refusal = None;
+        let pass = self.retention.pass;
         let retention = self.current().await?;
         for (mut request, rule) in self.first_steps(&retention).await? {
-            let (table, mut next_check) = (request.table, Instant::now());
+            let table = request.table;
+            let mut next_check = Instant::now();
             let mut keys = match rule {
                 Some(rule) => Some(KeyPass::begin(&self.service, rule, &request).await?),
                 None => None,
@@ -220,7 +223,8 @@ impl CleanerPart {
     /// Removes the payloads and errors of the discarded messages whose events are older than `age`.
     async fn remove_contents(&self, age: Duration, leased: bool) -> Result<(), Error> {
         const REMOVING: &str = "removing the payloads of discarded messages";
-        let (pass, mut after) = (self.retention.pass, 0);
+        let pass = self.retention.pass;
+        let mut after = 0;
         loop {
             let task = self.health.track_task("a step of retention");
             let ids = match store_read!(

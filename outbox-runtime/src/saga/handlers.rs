@@ -68,8 +68,10 @@ async fn step_or_park<DB: Backend>(
     starts: bool,
     step: &(dyn Fn(SagaRow) -> Result<Step, HandlerError> + Sync),
 ) -> Result<Result<(), HandlerError>, Error> {
-    let (message, message_id) = (call.message, call.message.metadata.message_id);
-    let (name, ignores_after) = (registration.name, registration.ignores_without_start);
+    let message = call.message;
+    let message_id = call.message.metadata.message_id;
+    let name = registration.name;
+    let ignores_after = registration.ignores_without_start;
     let saga = match !starts && ignores_after == Some(Duration::ZERO) {
         true => LockedSaga::lock(call.unit_of_work, &SagaRow::key_of(name, id)?).await?,
         false => Some(LockedSaga::lock_or_add(call.unit_of_work, name, id).await?),
@@ -139,10 +141,8 @@ async fn step_or_park<DB: Backend>(
 
 pub(crate) fn handle_timeout<S: Saga, DB: Backend>(call: HandlerCall<'_, DB>) -> Handling<'_> {
     Box::pin(async move {
-        let (due, message_id) = (
-            DueTimeout::decode(call.message)?,
-            call.message.metadata.message_id,
-        );
+        let due = DueTimeout::decode(call.message)?;
+        let message_id = call.message.metadata.message_id;
         let saga = LockedSaga::lock(call.unit_of_work, &due.saga).await;
         let Some(mut saga) = saga.map_err(HandlerError::transient)? else {
             return Ok(());
@@ -174,8 +174,8 @@ pub(crate) async fn fire_timeouts<DB: Backend>(
     all: &[(&str, i64)],
 ) -> Result<Vec<bool>, Error> {
     let context = || MessageContext::new().without_tenant();
-    let (mut unit_of_work, mut written) =
-        (outbox.begin(context()).await?, WrittenChanges::default());
+    let mut unit_of_work = outbox.begin(context()).await?;
+    let mut written = WrittenChanges::default();
     let mut have_fired = Vec::new();
     for &(key, until) in all {
         // A unit of work saves one saga.

@@ -24,7 +24,8 @@ pub(crate) fn on_event<S: On<E>, E: DomainEvent>(
     event: &Envelope<E>,
     states: &States,
 ) -> Result<Step, HandlerError> {
-    let (status, name) = (row.status, E::NAME);
+    let status = row.status;
+    let name = E::NAME;
     let can_start =
         status == SagaStatus::NotStarted || (status.has_ended() && S::REGISTRATION.is_restartable);
     let (refusal, reason) = match (status, S::METHOD, S::AFTER_END) {
@@ -294,7 +295,8 @@ impl SagaRow {
 
     /// Releases the held timeouts whose deadline is not after `until`. Returns whether there was one.
     pub(super) fn release_timeouts(&mut self, until: i64) -> bool {
-        let (age, mut has_released) = (until.saturating_sub(self.started_at), false);
+        let age = until.saturating_sub(self.started_at);
+        let mut has_released = false;
         for timeout in &mut self.progress.timeouts {
             has_released |= timeout.after <= age && mem::take(&mut timeout.is_held);
         }

@@ -43,7 +43,8 @@ pub(crate) struct LongRun {
 impl LongRuns {
     /// Runs `work`, and lists it from [`LONG_RUN`] on, until it ends or is cancelled.
     pub(crate) async fn observe<T>(&self, run: LongRun, work: impl Future<Output = T>) -> T {
-        let (start, mut work) = (Instant::now(), pin!(work));
+        let start = Instant::now();
+        let mut work = pin!(work);
         if let Ok(result) = timeout(LONG_RUN, work.as_mut()).await {
             return result;
         }

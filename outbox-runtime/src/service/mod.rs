@@ -133,7 +133,8 @@ impl Service {
             .schema()
             .unwrap_or(names.prefix().trim_end_matches('_'));
         let name = if name.is_empty() { "default" } else { name };
-        let (store, notifies) = (self.store.with_names(names), self.notifier.is_some());
+        let store = self.store.with_names(names);
+        let notifies = self.notifier.is_some();
         Self::new(
             name.to_owned(),
             store,

@@ -104,7 +104,8 @@ impl Runner {
     }
 
     fn spawn_boxed<T: Send + 'static>(&self, work: BoxFuture<'static, T>) -> JoinHandle<Option<T>> {
-        let (cancel, health) = (self.cancel.clone(), self.health.clone());
+        let cancel = self.cancel.clone();
+        let health = self.health.clone();
         let work = async move {
             let result = tokio::select! {
                 biased;
@@ -132,7 +133,8 @@ impl Runner {
     }
 
     async fn repeat(&self, task: &mut dyn Task) {
-        let (name, mut failures) = (task.name(), 0_u32);
+        let name = task.name();
+        let mut failures = 0_u32;
         task.begin().await;
         loop {
             let start = Instant::now();
@@ -156,7 +158,8 @@ impl Runner {
 
     async fn tick_until_error(&self, task: &mut dyn Task) -> Error {
         loop {
-            let (limit, name) = (task.timeout(), task.name());
+            let limit = task.timeout();
+            let name = task.name();
             let wait = match self.service.in_time(limit, name, task.tick()).await {
                 Ok(wait) => wait,
                 Err(error) => return error,

@@ -91,7 +91,8 @@ impl Progress {
         if self.parked.is_empty() {
             return Ok(false);
         }
-        let (mut connection, store) = (service.connection().await?, &service.store);
+        let mut connection = service.connection().await?;
+        let store = &service.store;
         let failed = |source| Error::database("querying parked messages")(source);
         let list = store
             .consumer_list(&mut *connection)
@@ -208,7 +209,8 @@ pub(super) async fn next_due(service: &Service, sagas: &[&str]) -> Result<Option
 }
 
 async fn query_events(service: &Service) -> Result<(Option<i64>, Vec<PendingEvent>), Error> {
-    let (mut connection, store) = (service.connection().await?, &service.store);
+    let mut connection = service.connection().await?;
+    let store = &service.store;
     let next_due = store.next_due(&mut *connection).await;
     let next_due = next_due.map_err(Error::database("querying scheduled events"))?;
     let events = store

@@ -290,7 +290,8 @@ impl<DB: Backend> OutboxBuilder<DB> {
     /// schema on SQLite, [`Error::Context`] if the name of a propagated header is invalid or reserved,
     /// [`Error::InvalidTenants`].
     pub fn build(mut self) -> Result<Outbox<DB>, Error> {
-        let (tenants, has_schema) = (self.tenants.take(), self.schema.is_some());
+        let tenants = self.tenants.take();
+        let has_schema = self.schema.is_some();
         let tenants = tenants.map(|tenants| super::tenant::declare::<DB>(tenants, has_schema));
         let tenants = tenants.transpose()?;
         self.propagated
@@ -305,7 +306,8 @@ impl<DB: Backend> OutboxBuilder<DB> {
     }
 
     fn with_names(self, names: Names, tenants: Option<&'static Tenants>) -> Outbox<DB> {
-        let (pool, store) = (self.pool, DB::new_store(&names));
+        let pool = self.pool;
+        let store = DB::new_store(&names);
         let typed = Arc::new(TypedDriver { pool, store });
         let driver = DB::erase_driver(Arc::clone(&typed));
         Outbox {

@@ -51,7 +51,8 @@ async fn start_requests(
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn each_step_of_a_parked_call_writes_once() {
-    let (fixture, provider) = (postgres().await, Provider::default());
+    let fixture = postgres().await;
+    let provider = Provider::default();
     fixture.run_sql(COUNT_WRITES).await;
     let _app = start_parking(&fixture, &["retry"], &provider).await;
     fixture.wait_for(HANDLED, 1).await;
@@ -78,7 +79,8 @@ async fn the_test_kit_makes_a_direct_call_as_production_does() {
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn answers_that_wait_share_a_commit() {
-    let (fixture, provider) = (postgres().await, Provider::default());
+    let fixture = postgres().await;
+    let provider = Provider::default();
     let gate = provider.gate.write().await;
     let app = start_requests(&fixture, &provider, 20).await;
     // Without the lock, the first answer can be stored before the second one arrives.
@@ -102,7 +104,8 @@ async fn answers_that_wait_share_a_commit() {
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn only_running_calls_are_claimed_and_a_locked_one_delays_no_other() {
-    let (fixture, provider) = (postgres().await, Provider::default());
+    let fixture = postgres().await;
+    let provider = Provider::default();
     let gate = provider.gate.write().await;
     let app = start_requests(&fixture, &provider, 50).await;
     assert_eq!(fixture.number("SELECT count(*) FROM inbox_call").await, 20);
@@ -119,7 +122,8 @@ async fn only_running_calls_are_claimed_and_a_locked_one_delays_no_other() {
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn an_answer_that_the_database_refuses_repeats_no_request() {
-    let (fixture, provider) = (postgres().await, Provider::default());
+    let fixture = postgres().await;
+    let provider = Provider::default();
     fixture
         .run_sql("ALTER TABLE inbox_call ADD CONSTRAINT refused CHECK (id <> 10 OR answer IS NULL)")
         .await;
@@ -140,7 +144,8 @@ async fn an_answer_that_the_database_refuses_repeats_no_request() {
 async fn a_slot_passes_on_only_with_a_stored_answer() {
     // The statement leaves out a locked call, and fails for a refused one.
     for is_locked in [true, false] {
-        let (fixture, provider) = (postgres().await, Provider::default());
+        let fixture = postgres().await;
+        let provider = Provider::default();
         let gate = provider.gate.write().await;
         let app = start(&fixture, &["repeat"], &provider).await;
         eventually!(provider.counts() == (1, 1));

@@ -133,7 +133,8 @@ async fn a_requeued_message_and_its_external_call_keep_the_headers<DB: TestDatab
 }
 
 async fn the_messages_of_a_batch_share_no_headers<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (subscriber, mut expected) = (MockSubscriber::new(), Vec::new());
+    let subscriber = MockSubscriber::new();
+    let mut expected = Vec::new();
     for order in 0..30 {
         let inherited = (order % 2 == 0).then(|| format!("inherited-{order}"));
         let moves_to = (order % 3 == 0).then(|| format!("set-{order}"));

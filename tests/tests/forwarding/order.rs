@@ -130,7 +130,8 @@ async fn a_hundred_aggregates_arrive_in_order<DB: BankDb>(
     broker: Arc<dyn Broker>,
 ) {
     fixture.run_sql(SCHEMA).await;
-    let (outbox, record) = (propagating(&fixture), Record::default());
+    let outbox = propagating(&fixture);
+    let record = Record::default();
     let app = app(outbox.clone(), "order.")
         .broker(broker)
         .state(record.clone())

@@ -167,7 +167,8 @@ async fn child_process() {
 
 /// Runs until each message is handled or dead.
 async fn serve<DB: TestDatabase>(pool: Pool<DB>) {
-    let (subscriber, wanted) = (MockSubscriber::new(), env::var(CONSUMER).unwrap());
+    let subscriber = MockSubscriber::new();
+    let wanted = env::var(CONSUMER).unwrap();
     let policy = RetryPolicy::new().permanent_attempts(match wanted.as_str() {
         "crash.operator" => 1,
         _ => 100,
@@ -231,7 +232,8 @@ async fn a_parked_message_that_crashes_the_process_does_not_wait_for_a_lease<DB:
     fixture: Fixture<DB>,
 ) {
     // One program registers the handler, and another one parks the messages for it.
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     for name in [&["crash.handler"], &[CREDIT]] {
         let running = Running::start(consumer(&fixture, &subscriber, &script, name));
         fixture
@@ -272,7 +274,8 @@ async fn a_lookup_between_two_crashes_does_not_reset_their_count<DB: TestDatabas
 
 async fn instances_that_share_calls_suspect_no_crash<DB: TestDatabase>(fixture: Fixture<DB>) {
     fixture.record_suspects().await;
-    let (subscriber, attempts) = (MockSubscriber::new(), AttemptCounts::default());
+    let subscriber = MockSubscriber::new();
+    let attempts = AttemptCounts::default();
     let instances = [
         subscriber.clone(),
         MockSubscriber::new(),
@@ -314,7 +317,8 @@ async fn shutdowns_during_a_handler_do_not_count_as_crashes<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     open_accounts(&fixture, &["a"]).await;
-    let (script, slow) = (Script::default(), message(&paid("a", 1), "a", 1));
+    let script = Script::default();
+    let slow = message(&paid("a", 1), "a", 1);
     script.set(CREDIT, [Behaviour::WaitFor(Arc::new(Semaphore::new(0)))]);
     fixture.add_lease("consumer", Duration::ZERO).await;
     fixture.expire("outbox_lease", "ends_at").await;

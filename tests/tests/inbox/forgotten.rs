@@ -104,7 +104,8 @@ async fn draft<DB: Stores<Account>>(
         IgnoreRefusal => drop(ring(outbox).await?.commit().await),
         RaiseInSecond => {
             let mut transaction = outbox.pool().begin().await.map_err(Error::from)?;
-            let (context, event) = (MessageContext::new(), BellRang { times: 1 });
+            let context = MessageContext::new();
+            let event = BellRang { times: 1 };
             outbox.raise_in(&mut transaction, context, event).await?;
             transaction.commit().await.map_err(Error::from)?;
         }
@@ -211,7 +212,8 @@ async fn play_all<DB: BankDb>(
     batch: usize,
 ) -> u64 {
     fixture.run_sql(SCHEMA).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let mut states = States::default();
     states.insert(Drafts(script.clone(), Arc::new(fixture.outbox.clone())));
     let consumer = consumer(fixture, &subscriber, &script, name).with_states(states);
@@ -274,10 +276,12 @@ async fn a_mistake_after_an_external_call_leaves_a_dead_letter<DB: BankDb>(fixtu
 async fn a_step_of_a_saga_that_drops_an_aggregate_leaves_a_dead_letter<DB: BankDb>(
     fixture: Fixture<DB>,
 ) {
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[SAGA]));
     for (number, forgets) in [(1, false), (2, true)] {
-        let (lane, ended) = (number.to_string(), ReviewEnded { number, forgets });
+        let lane = number.to_string();
+        let ended = ReviewEnded { number, forgets };
         acknowledged(&subscriber, &message(&ReviewOpened { number }, &lane, 1)).await;
         acknowledged(&subscriber, &message(&ended, &lane, 2)).await;
         assert_eq!(parked(&fixture).await, i64::from(forgets));
@@ -288,7 +292,8 @@ async fn a_step_of_a_saga_that_drops_an_aggregate_leaves_a_dead_letter<DB: BankD
 
 async fn a_lost_race_is_repeated_three_times_before_it_is_parked<DB: BankDb>(fixture: Fixture<DB>) {
     fixture.run_sql(SCHEMA).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREATE]));
     for (name, collisions, expected) in [("a", 3, 0), ("b", 4, 1)] {
         script.attempts.lock().unwrap().clear();
@@ -310,7 +315,8 @@ async fn a_lost_race_is_repeated_three_times_before_it_is_parked<DB: BankDb>(fix
 async fn find_or_create_succeeds_in_each_race_on_postgres() {
     let fixture = outbox_tests::postgres().await;
     fixture.run_sql(SCHEMA).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREATE]));
     for race in 0..10 {
         let gate = Arc::new(Semaphore::new(0));

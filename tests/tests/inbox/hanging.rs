@@ -69,12 +69,14 @@ async fn three_consumers_that_hang_in_batches_do_not_stop_another_one_on_postgre
 }
 
 async fn a_healthy_consumer_continues(options: ConsumerOptions) {
-    let (fixture, subscriber) = (outbox_tests::postgres().await, MockSubscriber::new());
+    let fixture = outbox_tests::postgres().await;
+    let subscriber = MockSubscriber::new();
     let dependency = Dependency {
         gate: Arc::new(Semaphore::new(0)),
         waiting: Arc::default(),
     };
-    let (mut states, mut timers) = (States::default(), Timers::STOPPED);
+    let mut states = States::default();
+    let mut timers = Timers::STOPPED;
     states.insert(dependency.clone());
     timers.stalled_after = Duration::from_millis(100);
     let consumer = Consumer::new(fixture.outbox.clone(), subscriber.clone())

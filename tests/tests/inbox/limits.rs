@@ -231,7 +231,8 @@ async fn a_consumer_that_hangs_in_batches_does_not_stop_another_one<DB: TestData
 }
 
 async fn others_continue<DB: TestDatabase>(fixture: &Fixture<DB>, options: ConsumerOptions) {
-    let (broker, server) = (broker().await, MailServer::hanging());
+    let broker = broker().await;
+    let server = MailServer::hanging();
     // There are more mails than the consumer prefetches.
     let mut timers = Timers::STOPPED;
     timers.stalled_after = Timers::default().stalled_after;
@@ -258,7 +259,8 @@ async fn others_continue<DB: TestDatabase>(fixture: &Fixture<DB>, options: Consu
 }
 
 async fn a_dependency_that_is_down_opens_the_circuit<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (broker, server) = (broker().await, MailServer::down());
+    let broker = broker().await;
+    let server = MailServer::down();
     let backoff = Backoff::new(Duration::from_millis(50), Duration::from_secs(5));
     let running = start(&fixture, &broker, &server, options().backoff(backoff));
     let mails = messages(&mail("a"), 300, 1);
@@ -284,7 +286,8 @@ async fn a_dependency_that_is_down_opens_the_circuit<DB: TestDatabase>(fixture: 
 }
 
 async fn a_poison_message_does_not_keep_the_circuit_open<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (broker, server) = (broker().await, MailServer::down());
+    let broker = broker().await;
+    let server = MailServer::down();
     let running = start(&fixture, &broker, &server, options());
     let mut mails = messages(&mail("a"), 40, 1);
     let later = mails.split_off(20);
@@ -308,7 +311,8 @@ async fn a_poison_message_does_not_keep_the_circuit_open<DB: TestDatabase>(fixtu
 
 /// Bad messages never succeed, so each of them that is tried as a probe doubles the time until the next one.
 async fn a_bad_import_holds_up_no_good_message<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (broker, server) = (broker().await, MailServer::working());
+    let broker = broker().await;
+    let server = MailServer::working();
     let hour = Duration::from_secs(3_600);
     let policy = RetryPolicy::new().backoff(Backoff::new(hour * 10_000, hour * 10_000));
     let options = options()
@@ -328,7 +332,8 @@ async fn a_bad_import_holds_up_no_good_message<DB: TestDatabase>(fixture: Fixtur
 }
 
 async fn another_database_that_is_down_opens_the_circuit<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (broker, server) = (broker().await, MailServer::working());
+    let broker = broker().await;
+    let server = MailServer::working();
     let never = Backoff::new(Duration::MAX, Duration::MAX);
     let running = start(
         &fixture,
@@ -348,7 +353,8 @@ async fn another_database_that_is_down_opens_the_circuit<DB: TestDatabase>(fixtu
 #[tokio::test]
 async fn a_cause_of_dead_letters_is_one_error_without_fields_of_spans() {
     let (log, _guard) = Log::record();
-    let (fixture, broker) = (outbox_tests::sqlite().await, broker().await);
+    let fixture = outbox_tests::sqlite().await;
+    let broker = broker().await;
     let running = start(&fixture, &broker, &MailServer::working(), options());
     publish(&broker, messages(&mail("invalid"), 50, 1))
         .await
@@ -377,7 +383,8 @@ async fn a_busy_consumer_parks_nothing_in_batches<DB: TestDatabase>(fixture: Fix
 }
 
 async fn nothing_is_parked<DB: TestDatabase>(fixture: &Fixture<DB>, options: ConsumerOptions) {
-    let (broker, server) = (broker().await, MailServer::working());
+    let broker = broker().await;
+    let server = MailServer::working();
     let running = start(fixture, &broker, &server, options.concurrency(4));
     let mails = publish(&broker, messages(&mail("a"), 200, 3));
     let stock = publish(&broker, messages(&StockMoved { items: 1 }, 20, 3));
@@ -400,7 +407,8 @@ async fn an_outage_is_logged_once_on_postgres() {
 
 async fn an_outage_is_logged_once<DB: TestDatabase>(fixture: Fixture<DB>) {
     let (log, _guard) = Log::record();
-    let (broker, server) = (broker().await, MailServer::down());
+    let broker = broker().await;
+    let server = MailServer::down();
     let running = start(&fixture, &broker, &server, options());
     let mails = messages(&mail("a"), 50, 1);
     publish(&broker, mails).await.unwrap();

@@ -47,7 +47,8 @@ async fn an_event_without_a_handler_is_acknowledged_and_counted<DB>(fixture: Fix
 where
     DB: TestDatabase + Stores<Account>,
 {
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     let answer = subscriber.deliver(&unknown()).await.unwrap();
     assert_eq!(answer, DeliveryOutcome::Acknowledged);
@@ -59,7 +60,8 @@ async fn an_event_without_a_handler_can_be_parked<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let consumer = consumer(&fixture, &subscriber, &script, &[CREDIT])
         .with_options(options().on_unhandled(OnUnhandled::Park));
     let running = Running::start(consumer);
@@ -81,7 +83,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let batching =
         consumer(&fixture, &subscriber, &script, &[CREDIT]).with_options(options().batch_all(8));
     let running = Running::start(batching);
@@ -111,7 +114,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let start = || Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     let running = start();
     let mut invalid = message(&paid("a", 100), "order-1", 1);
@@ -147,7 +151,8 @@ async fn an_unknown_version_waits_for_a_program<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT, BONUS]));
     let answer = subscriber.deliver(&too_new()).await.unwrap();
     assert_eq!(answer, DeliveryOutcome::Acknowledged);
@@ -185,7 +190,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     let mut message = message(&paid("a", 100), "order-1", 1);
     message.payload = r#"{"account":"secret-account"}"#.to_owned();
@@ -214,7 +220,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let gate = Arc::new(Semaphore::new(0));
     script.set(CREDIT, [Behaviour::WaitFor(Arc::clone(&gate))]);
     let consumer =
@@ -241,7 +248,8 @@ async fn a_handler_that_outlives_the_deadline_is_cancelled_and_leaves_nothing<DB
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     script.set(CREDIT, [Behaviour::WaitFor(Arc::new(Semaphore::new(0)))]);
     let consumer = consumer(&fixture, &subscriber, &script, &[CREDIT])
         .with_options(options().shutdown_deadline(Duration::from_millis(50)));
@@ -263,7 +271,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     script.set(CREDIT, [Behaviour::WaitFor(Arc::new(Semaphore::new(0)))]);
     let first = consumer(&fixture, &subscriber, &script, &[CREDIT]);
     let message = message(&paid("a", 100), "order-1", 1);
@@ -286,7 +295,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     subscriber.set_unresponsive(true);
     let consumer = consumer(&fixture, &subscriber, &script, &[CREDIT])
         .with_options(options().broker_timeout(Duration::from_millis(50)));
@@ -319,7 +329,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     subscriber.set_down(true);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     eventually!(subscriber.rejected_subscriptions() >= 3);
@@ -336,7 +347,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a", "b", "c"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let gate = Arc::new(Semaphore::new(0));
     script.set(CREDIT, vec![Behaviour::WaitFor(Arc::clone(&gate)); 3]);
     let consumer =

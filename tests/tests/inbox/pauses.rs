@@ -84,7 +84,8 @@ fn sequences(script: &Script, consumer: &str, account: &str) -> Vec<i64> {
 async fn messages_wait_in_order_while_other_consumers_continue<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let (accounts, script) = (["a", "b", "c"], Script::default());
+    let accounts = ["a", "b", "c"];
+    let script = Script::default();
     open_accounts(&fixture, &accounts).await;
     let start = |batch| {
         let subscriber = MockSubscriber::new();
@@ -150,7 +151,8 @@ async fn a_requeued_message_waits_and_the_paused_time_is_not_its_age<DB: TestDat
     fixture: Fixture<DB>,
 ) {
     open_accounts(&fixture, &["dead", "failing"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let failures = [FailureKind::Permanent, FailureKind::Transient];
     script.set(CREDIT, failures.map(Behaviour::Fail));
     let hour = Duration::from_secs(3600);
@@ -218,7 +220,8 @@ async fn a_running_call_delays_the_confirmation_and_no_other_one_starts<DB: Test
         calls: Arc::default(),
         answers: Arc::new(Semaphore::new(0)),
     };
-    let (subscriber, mut states) = (MockSubscriber::new(), States::default());
+    let subscriber = MockSubscriber::new();
+    let mut states = States::default();
     states.insert(carrier.clone());
     let consumer = Consumer::new(fixture.outbox.clone(), subscriber.clone())
         .with_states(states)
@@ -250,7 +253,8 @@ async fn a_running_call_delays_the_confirmation_and_no_other_one_starts<DB: Test
 
 /// Registers the consumers, and leaves no instance.
 async fn register<DB: TestDatabase>(fixture: &Fixture<DB>, consumers: &'static [&'static str]) {
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(fixture, &subscriber, &script, consumers));
     fixture
         .wait_for("SELECT count(*) FROM outbox_lease", 1)
@@ -282,7 +286,8 @@ async fn a_paused_consumer_ends_only_by_an_operator<DB: TestDatabase>(fixture: F
     );
 
     // A program without the consumer keeps its messages, even after it was forgotten.
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[BONUS]));
     acknowledged(&subscriber, &payment("a", 1)).await;
     let note = Note::new("ada", "removed").unwrap();

@@ -87,7 +87,8 @@ impl<DB: TestDatabase> Service<DB> {
         options: ConsumerOptions,
     ) -> Self {
         open_accounts(fixture, &["a", "b", "c", "d"]).await;
-        let (subscriber, script) = (MockSubscriber::new(), Script::default());
+        let subscriber = MockSubscriber::new();
+        let script = Script::default();
         let consumer = consumer(fixture, &subscriber, &script, consumers).with_options(options);
         Self {
             subscriber,
@@ -126,7 +127,8 @@ async fn another_message_under_a_sequence_key_is_a_dead_letter_until_it_is_reque
     DB: TestDatabase,
 {
     let service = Service::start(&fixture, &[BY_SEQUENCE], options()).await;
-    let (old, new) = (refund("a", 1, 1), refund("a", 1, 10));
+    let old = refund("a", 1, 1);
+    let new = refund("a", 1, 10);
     service.deliver(&old).await;
     service.deliver(&old).await;
     assert_eq!(parked(&fixture).await, 0, "a redelivery is a duplicate");
@@ -311,7 +313,8 @@ async fn another_event_under_a_known_key_is_a_dead_letter_that_delays_nothing<DB
     fixture: Fixture<DB>,
 ) {
     let service = Service::start(&fixture, &[BY_ACCOUNT], options()).await;
-    let (first, other) = (refund("a", 1, 1), refund("a", 3, 10));
+    let first = refund("a", 1, 1);
+    let other = refund("a", 3, 10);
     let mut next = refund("b", 5, 1);
     next.metadata.aggregate.as_mut().unwrap().aggregate_id = "a".to_owned();
     for message in [&first, &first, &refund("a", 2, 1), &other, &other, &next] {

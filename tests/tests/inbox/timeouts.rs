@@ -34,7 +34,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     script.set(IMPATIENT, [Behaviour::WaitFor(Arc::new(Semaphore::new(0)))]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[IMPATIENT]));
     let answer = subscriber.deliver(&message(&paid("a", 100), "order-1", 1));
@@ -54,7 +55,8 @@ where
 {
     let ids: Vec<_> = (0..12).map(|n| format!("account-{n}")).collect();
     open_accounts(&fixture, &ids.iter().map(|id| &**id).collect::<Vec<_>>()).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let mut behaviours = vec![Behaviour::Succeed; 7];
     behaviours.push(Behaviour::WaitFor(Arc::new(Semaphore::new(0))));
     script.set(IMPATIENT, behaviours);
@@ -90,7 +92,8 @@ where
 async fn a_write_that_hangs_ends_on_the_server() {
     let fixture = outbox_tests::postgres().await;
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let mut other = fixture.pool.begin().await.unwrap();
     sqlx::query("SELECT FROM accounts FOR UPDATE")
         .execute(&mut *other)

@@ -57,7 +57,9 @@ async fn start(
     RunningConsumer<MySql>,
     Arc<AtomicBool>,
 ) {
-    let (fixture, subscriber, is_fixed) = (mysql().await, MockSubscriber::new(), Arc::default());
+    let fixture = mysql().await;
+    let subscriber = MockSubscriber::new();
+    let is_fixed = Arc::default();
     fixture
         .run_sql(
             "CREATE TABLE staging (n int); CREATE TABLE effect (id serial PRIMARY KEY, step text)",

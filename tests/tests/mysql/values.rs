@@ -95,7 +95,8 @@ async fn similar_business_keys_stay_different() {
 #[ignore = "needs MySQL"]
 async fn similar_idempotency_keys_and_lanes_stay_different() {
     for batch in [1, 32] {
-        let (fixture, subscriber) = (with_latin1().await, MockSubscriber::new());
+        let fixture = with_latin1().await;
+        let subscriber = MockSubscriber::new();
         let consumer = Consumer::new(fixture.outbox.clone(), subscriber.clone())
             .with_options(consumer_options().batch_all(batch));
         let running = RunningConsumer::start(consumer.select_consumers(|name| name == "names"));
@@ -201,7 +202,8 @@ async fn neighbouring_keys_are_rescheduled_without_a_deadlock() {
     let fixture = mysql().await;
     let postpone = async |writer: usize| {
         for round in 0..20 {
-            let (mut uow, hour) = (begin(&fixture.outbox).await, Duration::HOUR.unsigned_abs());
+            let mut uow = begin(&fixture.outbox).await;
+            let hour = Duration::HOUR.unsigned_abs();
             uow.reschedule_after(named(KEYS[(writer + round) % 4]), hour)
                 .await
                 .unwrap();

@@ -53,10 +53,8 @@ async fn report<DB: Backend>(
     event: Envelope<ReportDue>,
     uow: &mut UnitOfWork<'_, DB>,
 ) -> Result<()> {
-    let (customer, second) = (
-        event.customer.clone(),
-        event.metadata.occurred_at.unix_timestamp(),
-    );
+    let customer = event.customer.clone();
+    let second = event.metadata.occurred_at.unix_timestamp();
     uow.raise(Reported { customer, second })
 }
 
@@ -194,14 +192,16 @@ async fn instances_that_crash_raise_each_tick_once_and_in_order<DB: TestDatabase
 ) {
     // No further tick is due while the test runs.
     let now = fixture.outbox.now() - Duration::from_secs(3_600);
-    let (hour, last) = (now.hour(), now.unix_timestamp() / 3_600 * 3_600);
+    let hour = now.hour();
+    let last = now.unix_timestamp() / 3_600 * 3_600;
     for customer in ["a", "b", "c"] {
         let daily = cron(&format!("0 {hour} * * *"), "UTC");
         put(&fixture.outbox, customer, daily).await;
     }
     let first = last - 2_999 * 86_400;
     set_time(&fixture, "next_at", first).await;
-    let (mut random, mut running) = (rng(), Vec::new());
+    let mut random = rng();
+    let mut running = Vec::new();
     while fixture.events().await < 9_000 {
         let outbox = Outbox::new("test", fixture.pool.clone());
         running.push(instance(app(&outbox, "none")).await);
@@ -339,10 +339,8 @@ async fn an_invalid_row_delays_no_other_and_is_reported<DB: TestDatabase>(fixtur
 }
 
 async fn an_operator_raises_a_tick_with_a_note<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (outbox, note) = (
-        &fixture.outbox,
-        Note::new("ada", "the report was wrong").unwrap(),
-    );
+    let outbox = &fixture.outbox;
+    let note = Note::new("ada", "the report was wrong").unwrap();
     let declared = app(outbox, "report").recurring("nightly", cron("@daily", "UTC"), due("all"));
     let app = TestApp::start_at(declared, at("2030-01-01T12:00:00Z"))
         .await
@@ -444,7 +442,8 @@ mod slow {
         fixture: Fixture<DB>,
     ) {
         const ZONES: [&str; 3] = ["Europe/Berlin", "America/New_York", "Australia/Sydney"];
-        let (mut now, mut random) = (at("2027-01-01T12:00:00Z"), rng());
+        let mut now = at("2027-01-01T12:00:00Z");
+        let mut random = rng();
         let (end, mut ticks) = (now + 365 * DAY, BTreeMap::<_, Vec<_>>::new());
         let nightly = |zone| cron("30 2 * * *", zone);
         loop {

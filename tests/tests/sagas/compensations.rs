@@ -129,7 +129,8 @@ async fn an_existing_business_key_blocks_no_step_timeout_or_operator<DB: TestDat
         .await
         .unwrap();
     app.handle_all().await.unwrap();
-    let (sagas, action) = (fixture.outbox.sagas(), SagaAction::Compensate);
+    let sagas = fixture.outbox.sagas();
+    let action = SagaAction::Compensate;
     let planned = sagas.dry_run("booking", "3", &action).await.unwrap();
     let done = sagas.apply("booking", "3", &action, note()).await.unwrap();
     for report in [planned, done] {
@@ -184,7 +185,8 @@ async fn nothing_undoes_what_came_before_the_pivot<DB: TestDatabase>(fixture: Fi
         app.deliver(&envelope(Paid { order })).await.unwrap();
     }
     app.deliver(&envelope(Reserved { order: 3 })).await.unwrap();
-    let (sagas, action) = (fixture.outbox.sagas(), SagaAction::Compensate);
+    let sagas = fixture.outbox.sagas();
+    let action = SagaAction::Compensate;
     let planned = sagas.dry_run("booking", "3", &action).await;
     let done = sagas.apply("booking", "3", &action, note()).await;
     assert!(matches!(
@@ -223,7 +225,8 @@ async fn nothing_undoes_what_came_before_the_pivot<DB: TestDatabase>(fixture: Fi
 
 #[test]
 fn a_saga_test_has_pivots_and_business_keys() {
-    let (mut test, order) = (SagaTest::<Booking>::new(), 1);
+    let mut test = SagaTest::<Booking>::new();
+    let order = 1;
     test.deliver(Opened { order });
     let raised = test.clone().deliver(Withdrawn { order });
     assert_eq!(raised, [event(Voided { order }), event(Repaid { order })]);

@@ -34,7 +34,8 @@ async fn sagas_are_filtered_and_overdue_ones_degrade_the_health<DB: TestDatabase
     advance(&fixture, 3 * HOUR).await;
     service.deliver(placed(3)).await;
     service.deliver(Voted { order: 4 }).await;
-    let (sagas, all) = (fixture.outbox.sagas(), SagaFilter::new);
+    let sagas = fixture.outbox.sagas();
+    let all = SagaFilter::new;
     for (filter, wanted) in [
         (all(), "1234"),
         (all().saga("poll"), "4"),
@@ -42,7 +43,8 @@ async fn sagas_are_filtered_and_overdue_ones_degrade_the_health<DB: TestDatabase
         (all().overdue(), "1"),
         (all().older_than(HOUR), "12"),
     ] {
-        let (mut ids, mut last) = (String::new(), None);
+        let mut ids = String::new();
+        let mut last = None;
         while let Some(next) = sagas.list(&filter, last.as_ref(), 1).await.unwrap().pop() {
             ids += &next.id;
             last = Some(next);
@@ -72,7 +74,8 @@ async fn two_operators_compensate_once_and_a_dry_run_not_at_all<DB: TestDatabase
     let service = Service::start(&fixture.outbox);
     service.deliver(placed(1)).await;
     service.deliver(Reserved { order: 1 }).await;
-    let (sagas, action) = (fixture.outbox.sagas(), SagaAction::Compensate);
+    let sagas = fixture.outbox.sagas();
+    let action = SagaAction::Compensate;
     let report = sagas.dry_run("order", "1", &action).await.unwrap();
     assert_eq!(report.raised, ["RefundWanted", "StockReturnWanted"]);
     assert_eq!(fixture.events().await, 2);
@@ -168,10 +171,8 @@ async fn a_dead_timeout_does_not_block_an_action<DB: TestDatabase>(fixture: Fixt
     let service = Service::start(&fixture.outbox);
     service.deliver(placed(1)).await;
     service.stop().await;
-    let (sagas, fire) = (
-        fixture.outbox.sagas(),
-        SagaAction::FireTimeout("not_paid".to_owned()),
-    );
+    let sagas = fixture.outbox.sagas();
+    let fire = SagaAction::FireTimeout("not_paid".to_owned());
     sagas.apply("order", "1", &fire, note()).await.unwrap();
     fixture
         .run_sql("UPDATE outbox_parked_lane SET waits_for = 'operator', next_attempt_at = NULL")

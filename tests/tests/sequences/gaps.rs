@@ -133,7 +133,8 @@ async fn streams_are_listed_in_pages<DB: TestDatabase>(fixture: Fixture<DB>) {
         .deliver(messages.map(|(stream, number)| changed(stream, number)))
         .await;
     instance.stop().await;
-    let (operations, all) = (fixture.outbox.operations(), StreamFilter::new);
+    let operations = fixture.outbox.operations();
+    let all = StreamFilter::new;
     let list = async |filter, limit| {
         let streams = operations
             .list_sequences(&filter, limit)

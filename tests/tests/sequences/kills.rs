@@ -57,10 +57,8 @@ async fn child_process() {
 }
 
 async fn consume<DB: Backend>(outbox: Outbox<DB>, plan: &[&str]) {
-    let (instance, path) = (
-        Instance::start(&outbox, plan[0], without_retries()),
-        Path::new(plan[2]),
-    );
+    let instance = Instance::start(&outbox, plan[0], without_retries());
+    let path = Path::new(plan[2]);
     let messages = unacknowledged(&Orders::of(plan[1].parse().unwrap()), path);
     let deliveries = messages.iter().map(|(index, message)| {
         let outcome = instance.subscriber.deliver(message);
@@ -93,7 +91,8 @@ async fn survives_kills<DB: TestDatabase>(
     rounds: usize,
     arrivals: u64,
 ) {
-    let (orders, mut rng) = (Orders::of(last), next_rng());
+    let orders = Orders::of(last);
+    let mut rng = next_rng();
     let file = tempfile::NamedTempFile::new().unwrap();
     for _ in 0..rounds {
         for point in [
@@ -102,7 +101,8 @@ async fn survives_kills<DB: TestDatabase>(
             Point::AfterCommit,
             Point::BeforeAck,
         ] {
-            let (path, url) = (file.path().display(), &fixture.url);
+            let path = file.path().display();
+            let url = &fixture.url;
             let status = Command::new(env::current_exe().unwrap())
                 .args(["--ignored", "--exact", "kills::child_process"])
                 .env(PLAN, format!("{consumer}\n{last}\n{path}\n{url}"))

@@ -45,7 +45,8 @@ impl Orders {
         for (group, orders) in self.orders.chunks(12).enumerate() {
             for place in 0..self.last as usize {
                 for (index, order) in orders.iter().enumerate() {
-                    let (stream, number) = (group * 12 + index, order[place]);
+                    let stream = group * 12 + index;
+                    let number = order[place];
                     let mut message = changed(&stream.to_string(), number);
                     let id = Uuid::from_u64_pair(stream as u64, number as u64);
                     message.metadata.message_id = MessageId::from_uuid(id);

@@ -72,14 +72,16 @@ impl Shop<Postgres> {
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn random_shared_commits_equal_single_transactions() {
-    let (fixture, reference) = (database().await, database().await);
+    let fixture = database().await;
+    let reference = database().await;
     let shared = Shop::ordinary(&fixture.outbox, consumer_options().concurrency(6)).await;
     let single = Shop::ordinary(
         &reference.outbox,
         consumer_options().without_shared_commits(),
     )
     .await;
-    let (mut rng, mut sequence) = (rng(), 0);
+    let mut rng = rng();
+    let mut sequence = 0;
     let usual = [Count(1), Count(2), Note, Read, Schedule, Receipt];
     let rare = [CountLocked, AddLine, Remove, Connection];
     // Each lane has its own carts, so the result does not depend on the order of the lanes. All read cart 0.
@@ -230,10 +232,8 @@ async fn a_locked_row_or_key_delays_only_its_message() {
     ] {
         let fixture = database().await;
         let shop = Shop::ordinary(&fixture.outbox, sharing()).await;
-        let (messages, mut other) = (
-            for_carts(8, &[Add, Gate]),
-            fixture.pool.begin().await.unwrap(),
-        );
+        let messages = for_carts(8, &[Add, Gate]);
+        let mut other = fixture.pool.begin().await.unwrap();
         let key = &messages[3]
             .metadata
             .aggregate
@@ -315,7 +315,8 @@ async fn a_key_that_is_handled_during_the_call_has_no_second_effect() {
 async fn messages_with_one_key_call_the_handler_once() {
     let fixture = database().await;
     let shop = Shop::ordinary(&fixture.outbox, sharing()).await;
-    let (first, mut twins) = (asked([(Add, 0), (Gate, 0)]), for_carts(30, &[]));
+    let first = asked([(Add, 0), (Gate, 0)]);
+    let mut twins = for_carts(30, &[]);
     for twin in &mut twins {
         twin.payload.clone_from(&first.payload);
     }
@@ -381,7 +382,8 @@ async fn running_handlers_hold_no_connection_and_commit_during_a_shutdown() {
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn a_key_is_checked_again_after_a_long_wait_for_a_slot() {
-    let (fixture, mut timers) = (database().await, always_sharing(Timers::STOPPED));
+    let fixture = database().await;
+    let mut timers = always_sharing(Timers::STOPPED);
     timers.stalled_after = Duration::from_millis(500);
     let shop = Shop::ordinary(&fixture.outbox, sharing().timers(timers).concurrency(2)).await;
     let messages = for_carts(3, &[Add, Gate]);
@@ -424,7 +426,8 @@ async fn a_message_with_more_than_fifty_events_commits_alone() {
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn messages_commit_alone_if_their_shared_write_hangs() {
-    let (fixture, mut timers) = (database().await, always_sharing(Timers::STOPPED));
+    let fixture = database().await;
+    let mut timers = always_sharing(Timers::STOPPED);
     timers.stalled_after = Duration::from_millis(200);
     // Only a shared commit has this lock timeout.
     let hang = "ALTER TABLE cart ADD CHECK (

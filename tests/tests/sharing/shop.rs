@@ -233,7 +233,8 @@ impl<DB: ShopDb> Shop<DB> {
             at_gate: Semaphore::new(0),
             gate: Semaphore::new(0),
         });
-        let (mut states, subscriber) = (States::default(), MockSubscriber::new());
+        let mut states = States::default();
+        let subscriber = MockSubscriber::new();
         states.insert(Arc::clone(&calls));
         let consumer = Consumer::new(outbox.clone(), subscriber.clone())
             .with_states(states)

@@ -43,7 +43,8 @@ fn ways(recorded: &Snapshotter) -> String {
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn the_start_names_the_setting_that_ends_shared_commits() {
-    let (fixture, options) = (database().await, consumer_options);
+    let fixture = database().await;
+    let options = consumer_options;
     for (options, pool, level, text) in [
         (
             options(),
@@ -106,7 +107,8 @@ async fn the_start_names_the_setting_that_ends_shared_commits() {
 #[ignore = "needs PostgreSQL"]
 async fn the_start_names_the_attribute_or_the_database_that_prevents_sharing() {
     let (log, _guard) = Log::record();
-    let (fixture, other) = (database().await, sqlite().await);
+    let fixture = database().await;
+    let other = sqlite().await;
     let shop = Shop::start_with(&fixture.outbox, sharing(), |name| name == "play");
     shop.alone(&asked([(Add, 0)])).await;
     shop.stop().await;
@@ -182,11 +184,10 @@ async fn a_higher_isolation_level_is_logged_once() {
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn each_message_counts_for_its_way() {
-    let (recorder, fixture) = (DebuggingRecorder::new(), database().await);
-    let (_guard, recorded) = (
-        metrics::set_default_local_recorder(&recorder),
-        recorder.snapshotter(),
-    );
+    let recorder = DebuggingRecorder::new();
+    let fixture = database().await;
+    let _guard = metrics::set_default_local_recorder(&recorder);
+    let recorded = recorder.snapshotter();
     let shop = Shop::ordinary(&fixture.outbox, sharing()).await;
     let mut messages = for_carts(4, &[Add, Gate]);
     messages[3] = asked([(Add, 3), (Gate, 3), (Connection, 3)]);

@@ -136,7 +136,9 @@ pub async fn book<DB: Db>(fixture: &Fixture<DB>) {
     let columns = format!("board text NOT NULL, wishes {json} NOT NULL, version bigint NOT NULL");
     let table = format!("CREATE TABLE stays (id bigint PRIMARY KEY, {columns})");
     fixture.run_sql(&table).await;
-    let (floor, percent, language) = (Some(3), Some(50), Some("de".to_owned()));
+    let floor = Some(3);
+    let percent = Some(50);
+    let language = Some("de".to_owned());
     let mut stay = Stay {
         id: 1,
         board: Board::Half,

@@ -77,7 +77,8 @@ async fn run(outbox: &Outbox<Postgres>, first_ids: [i64; 2]) {
     for id in 0..40 {
         for ((tenant, first), units) in each() {
             let mut uow = outbox.begin(of(tenant)).await.unwrap();
-            let (id, root) = (first + id, AggregateRoot::new());
+            let id = first + id;
+            let root = AggregateRoot::new();
             uow.add(&mut Stock { id, units: 0, root }).await.unwrap();
             uow.raise(Delivered { stock: id, units }).unwrap();
             uow.commit().await.unwrap();

@@ -66,7 +66,8 @@ impl Args {
 
     /// What the name means. Handlers come first, as in `forget_consumer`.
     fn target<'a>(&'a self, outbox: &Operations, status: &'a Status) -> Result<Target<'a>> {
-        let (name, list) = (self.consumer.as_str(), list(outbox));
+        let name = self.consumer.as_str();
+        let list = list(outbox);
         let consumer = status.consumers.iter().find(|one| one.name == name);
         let reader = status.readers.iter().find(|one| one.name() == name);
         let group = status.subscribers.iter().find(|one| one.group == name);
@@ -108,7 +109,8 @@ impl Args {
     }
 
     fn nothing(&self, outbox: &Operations) -> String {
-        let (consumer, list) = (&self.consumer, list(outbox));
+        let consumer = &self.consumer;
+        let list = list(outbox);
         format!("all handlers of `{consumer}` are running or already ended; {list}")
     }
 }
@@ -142,7 +144,8 @@ impl Report for Forgotten<'_> {
                 }
             }
             Target::Reader { reader } => {
-                let (name, behind) = (reader.name(), HumanCount(reader.behind));
+                let name = reader.name();
+                let behind = HumanCount(reader.behind);
                 text.line(format!(
                     "{when}: the reader {name} ends. Retention no longer waits for it."
                 ));
@@ -151,7 +154,8 @@ impl Report for Forgotten<'_> {
                 ));
             }
             Target::Group { subscriber } => {
-                let (group, events) = (&subscriber.group, event_types(subscriber));
+                let group = &subscriber.group;
+                let events = event_types(subscriber);
                 text.line(format!("{when}: the group {group} ends. Waiting and new events ({events}) go only to the other groups."));
             }
         }

@@ -30,7 +30,8 @@ struct Moved<'a> {
 
 impl Args {
     pub(super) async fn run(&self, session: &Session) -> Result<Severity> {
-        let (consumer, to) = (self.consumer.as_str(), self.to.as_str());
+        let consumer = self.consumer.as_str();
+        let to = self.to.as_str();
         let old = &session.one().await?;
         let new = session.others.iter().find(|one| one.name == to);
         let new = new.with_context(|| {
@@ -52,7 +53,9 @@ impl Args {
 
 impl Report for Moved<'_> {
     fn write(&self, text: &mut Text) {
-        let (consumer, from, to) = (self.consumer, self.from, self.to);
+        let consumer = self.consumer;
+        let from = self.from;
+        let to = self.to;
         let keys = HumanCount(self.report.keys);
         text.line(match self.report.dry_run {
             true => format!("Dry run: copy {keys} key(s) of {consumer} from {from} to {to}."),

@@ -52,7 +52,8 @@ impl Args {
             );
             self.filter.build(&[ParkedState::Dead]).into()
         } else {
-            let (outbox, mut ids) = (session.one().await?, Vec::new());
+            let outbox = session.one().await?;
+            let mut ids = Vec::new();
             for &id in &self.ids {
                 ids.extend(parked_ids(id, &outbox).await?);
             }

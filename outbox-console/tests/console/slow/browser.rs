@@ -65,7 +65,8 @@ impl Browser {
     async fn try_call(&self, path: &str, body: Value) -> Result<Value, String> {
         let request = self.client.post(format!("{}{path}", self.session));
         let response = request.body(body.to_string()).send().await.unwrap();
-        let (status, text) = (response.status(), response.text().await.unwrap());
+        let status = response.status();
+        let text = response.text().await.unwrap();
         match status.is_success() {
             true => Ok(serde_json::from_str::<Value>(&text).unwrap()["value"].take()),
             false => Err(text),

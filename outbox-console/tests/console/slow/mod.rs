@@ -9,7 +9,8 @@ use crate::scene::{SECRET, Scene};
 #[ignore = "needs Chromium"]
 async fn chromium_shows_each_route_for_each_role_as_text_and_on_a_phone() {
     let scene = Scene::with_markup(outbox_tests::sqlite().await).await;
-    let (site, browser) = (&scene.site, Browser::start().await);
+    let site = &scene.site;
+    let browser = Browser::start().await;
     let mut routes = std::collections::BTreeMap::new();
     for (link, page) in site.crawl().await {
         let action = link.split('&').find(|part| part.starts_with("action="));
@@ -89,7 +90,8 @@ async fn chromium_keeps_names_whole_and_typed_text_and_discards_ticked_rows() {
         .fixture
         .run_sql("UPDATE outbox_parked_message SET event_type = 'TripConfirmationRequested'")
         .await;
-    let (site, browser) = (&scene.site, Browser::start().await);
+    let site = &scene.site;
+    let browser = Browser::start().await;
     browser.emulate(1200, "light").await;
     for page in ["failures", "consumers", "calls", "events", "messages"] {
         browser.open(&site.url("operator", page)).await;

@@ -8,7 +8,8 @@ const OTHER_KEYS: &str =
 
 impl Comparison<'_> {
     pub(super) fn service(&mut self) {
-        let (old, new) = (self.old, self.new);
+        let old = self.old;
+        let new = self.new;
         if old.group != new.group {
             self.report(
                 format!("the consumer group changes from `{}` to `{}`", old.group, new.group),

@@ -43,7 +43,8 @@ impl<DB: Backend> App<DB> {
         cron: Cron,
         event: impl DomainEvent,
     ) -> Self {
-        let (name, caller) = (name.into(), Location::caller());
+        let name = name.into();
+        let caller = Location::caller();
         let declared = match self.outbox.encode_declared(&event, &cron) {
             _ if self
                 .setup

@@ -88,7 +88,8 @@ impl Setup {
             }
             // After all checks, because a program that can't start must not register its handlers. With a stricter
             // isolation level, two instances can conflict.
-            let (service, options) = (&self.service, &self.consumer_options);
+            let service = &self.service;
+            let options = &self.consumer_options;
             let source = Source::new(Arc::clone(broker));
             let registered = retry(|| register_program(service, handlers, &source, options)).await;
             *handlers = registered.map_err(AppError::of_registration)?;

@@ -122,7 +122,8 @@ impl<DB: Backend> Check<'_, DB> {
         let mut statements = create_statements(mapping, &types).into_iter();
         let mut types = types.all().iter();
         for (part, own) in facts.parts.iter().enumerate() {
-            let (table, stored) = (mapping.table(part), &own.stored);
+            let table = mapping.table(part);
+            let stored = &own.stored;
             let child = part
                 .checked_sub(1)
                 .and_then(|index| mapping.children.get(index));
@@ -197,7 +198,8 @@ impl<DB: Backend> Check<'_, DB> {
         if wanted.is_empty() {
             return Ok(true);
         }
-        let (subject, columns) = (self.subject(table), list(&wanted));
+        let subject = self.subject(table);
+        let columns = list(&wanted);
         let create = match sql.filter(|sql| !sql.is_empty()) {
             Some(sql) => format!("create it:\n{}", sql.trim_end()),
             None => format!("create it with the columns {columns}"),
@@ -397,7 +399,8 @@ impl<DB: Backend> Check<'_, DB> {
         let Some(column) = archive.and_then(|name| stored.column::<DB>(name)) else {
             return;
         };
-        let (subject, name) = (self.subject(table), &column.name);
+        let subject = self.subject(table);
+        let name = &column.name;
         if !column.takes_time || !column.is_nullable {
             self.refuse(format!(
                 "{subject} can't archive in `{name}`, which has the type {}{}; `archive` needs a column for a time that \

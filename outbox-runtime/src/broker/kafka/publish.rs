@@ -105,7 +105,8 @@ impl<'a> PublishCall<'a> {
     async fn send(&mut self, messages: Vec<(usize, &'a Message)>) -> Vec<(usize, &'a Message)> {
         let options = &self.broker.settings.options;
         let rejected_sizes = &self.broker.inner.rejected_sizes;
-        let (lost_ends, topics) = (&self.broker.inner.lost_ends, self.topics);
+        let lost_ends = &self.broker.inner.lost_ends;
+        let topics = self.topics;
         let producer = Arc::clone(&self.producer);
         let known_keys = &producer.known_keys;
         let sent_at = Instant::now();
@@ -125,7 +126,8 @@ impl<'a> PublishCall<'a> {
                 Err(error) => Some(error),
                 Ok(record) if rejected_sizes.contains(&record) => None,
                 Ok(record) => {
-                    let (topic, key) = (record.topic, known_keys.hash(&record));
+                    let topic = record.topic;
+                    let key = known_keys.hash(&record);
                     if key.is_some_and(|key| !known_keys.contains(key)) {
                         went_first.insert(lane);
                     }
@@ -196,14 +198,16 @@ async fn send_alone(
     topics: &Topics,
     deadline: Instant,
 ) -> Result<(), PublishError> {
-    let (settings, inner) = (&broker.settings, &broker.inner);
+    let settings = &broker.settings;
+    let inner = &broker.inner;
     let mut may_declare = settings.declares();
     loop {
         if Instant::now() >= deadline {
             return Err(PublishError::Withheld);
         }
         let record = topics.record(message, &settings.options)?;
-        let (topic, size) = (record.topic, record.body.len());
+        let topic = record.topic;
+        let size = record.body.len();
         let producer = inner.producers.get(settings, Batching::Alone);
         let producer = producer.map_err(PublishError::transient)?;
         let confirm_by = deadline.min(broker.confirm_by(&producer));
@@ -298,7 +302,8 @@ impl Topics {
 impl KafkaBroker {
     /// Creates the topic if it is missing, unless that is disabled. Fails at the deadline.
     pub(super) async fn ensure(&self, topic: &str, deadline: Instant) -> Result<(), String> {
-        let (settings, inner) = (&self.settings, &self.inner);
+        let settings = &self.settings;
+        let inner = &self.inner;
         let limit = settings.options.confirm_within;
         let answer_by = deadline.min(Instant::now() + limit);
         match timeout_at(answer_by, inner.topology.ensure(topic, settings)).await {

@@ -33,14 +33,16 @@ pub(super) struct OutgoingMessage<'a> {
 impl<'a> OutgoingMessage<'a> {
     /// Encodes a message. Its errors are permanent.
     pub(super) fn new(broker: &RabbitMqBroker, message: &'a Message) -> Result<Self, PublishError> {
-        let (options, metadata) = (&broker.options, &message.metadata);
+        let options = &broker.options;
+        let metadata = &message.metadata;
         let topic = options.topics.of(&metadata.event_type);
         let exchange = short(&options.topics.full_name(topic, '.'))?;
         let routing_key = routing_key(options.partition_of(metadata), &metadata.event_type)?;
         let event_type = short(&metadata.event_type)?;
         let encoded = encode(message, options.content_mode, Binding::AMQP);
         let encoded = encoded.map_err(PublishError::permanent)?;
-        let (bytes, limit) = (encoded.body.len(), broker.max_message_bytes);
+        let bytes = encoded.body.len();
+        let limit = broker.max_message_bytes;
         if bytes > limit {
             return Err(PublishError::permanent(Reason(format!(
                 "the message has {bytes} bytes and {limit} are allowed; publish a reference to large \

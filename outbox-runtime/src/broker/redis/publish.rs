@@ -44,7 +44,8 @@ pub(super) async fn publish(
         broker,
         deadline: Instant::now() + broker.options.confirm_within,
     };
-    let (primaries, streams) = (&broker.publishing, by_stream(broker, messages));
+    let primaries = &broker.publishing;
+    let streams = by_stream(broker, messages);
     primaries.watch();
     // Before the connections, so that no entry is looked for at the former primary of its server.
     let batches = streams.into_iter().map(|(stream, entries)| Batch {
@@ -95,7 +96,8 @@ struct PublishCall<'a> {
 impl PublishCall<'_> {
     /// Sends the messages of one primary, and waits for its replicas.
     async fn send(&self, destination: Destination<'_>, batches: Vec<Batch<'_>>) -> Results {
-        let (broker, primaries) = (self.broker, &self.broker.publishing);
+        let broker = self.broker;
+        let primaries = &self.broker.publishing;
         let connected = match destination {
             Ok((layout, host)) => self.in_time(primaries.connect(layout, &host)).await,
             Err(failure) => Err(failure),
@@ -238,7 +240,8 @@ fn fields<'a>(broker: &RedisBroker, message: &'a Message) -> Result<Fields<'a>, 
     let mut fields = encoded.headers;
     fields.push((CONTENT_TYPE.to_owned(), encoded.content_type.into()));
     fields.push((DATA.to_owned(), encoded.body));
-    let (bytes, limit) = (size(&fields), broker.max_message_bytes);
+    let bytes = size(&fields);
+    let limit = broker.max_message_bytes;
     if bytes > limit {
         return Err(PublishError::permanent(Reason(format!(
             "the message has {bytes} bytes with its attributes and {limit} are allowed; publish a \
@@ -367,7 +370,8 @@ impl Sender<'_> {
     }
 
     fn new_call(&self) -> ScriptCall {
-        let (keep, declares) = (self.broker.keep, self.broker.options.declare);
+        let keep = self.broker.keep;
+        let declares = self.broker.options.declare;
         ScriptCall {
             command: publish_command(&self.stream, keep, declares, self.added.or(self.confirmed)),
             entries: Vec::new(),

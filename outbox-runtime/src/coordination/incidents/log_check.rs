@@ -128,7 +128,8 @@ impl Service {
 
     async fn repair_log(&self, anchor: Anchor, sees_all: bool) -> Result<LogState, Error> {
         let mut transaction = self.begin_own().await?;
-        let (connection, store) = (transaction.connection(), &*self.store);
+        let connection = transaction.connection();
+        let store = &*self.store;
         let locked = store.lock_log(connection).await;
         locked.map_err(Error::database(CHECKING))?;
         // Another instance may have been faster.

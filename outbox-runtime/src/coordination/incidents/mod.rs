@@ -75,7 +75,8 @@ impl IncidentKind {
     /// The commands that resolve it, each with these options.
     pub(crate) fn remedy_with(self, options: &str) -> String {
         let command = |action| format!("`outbox incidents {action} {self} {options}`");
-        let (backfill, accept) = (command("backfill"), command("accept"));
+        let backfill = command("backfill");
+        let accept = command("accept");
         match self {
             Self::ReusedIds | Self::ReplacedSlot => {
                 format!(

@@ -154,7 +154,8 @@ fn a_payload_does_not_hide_a_secret_from_the_filter() {
 fn the_limit_of_the_length_leaves_no_part_of_a_text() {
     let payload = json!("zzzzzzzz@qqqqqqqq");
     for start in 985..1_000 {
-        let (before, after) = ("-".repeat(start), "-".repeat(2_000));
+        let before = "-".repeat(start);
+        let after = "-".repeat(2_000);
         let shown = without(&payload, &format!("{before}zzzzzzzz@qqqqqqqq{after}"));
         assert!(!shown.contains(['z', 'q']), "{shown}");
     }

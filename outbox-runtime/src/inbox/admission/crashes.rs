@@ -195,7 +195,8 @@ impl CrashWatch {
         }
         let read = async {
             let mut open = self.context.connections.begin().await?;
-            let (connection, store) = (open.transaction.connection(), self.context.store());
+            let connection = open.transaction.connection();
+            let store = self.context.store();
             let receipts = store.receipts(connection, &[id.as_uuid()]).await;
             let receipts = receipts.map_err(Error::database(RECORDING))?;
             open.transaction.abandon();
@@ -215,11 +216,13 @@ impl CrashWatch {
         attempt: AttemptId,
         start_by: Option<Instant>,
     ) -> Result<Option<RunGuard>, Error> {
-        let (context, mut guard) = (&*self.context, self.begin_unwatched().await);
+        let context = &*self.context;
+        let mut guard = self.begin_unwatched().await;
         let deferred = lock(&self.deferred).get(&attempt).copied();
         // A deferred attempt has found the row of another one. That stays true if the following statement fails.
         let is_own = deferred.is_none() && !lock(&self.own_rows).insert(attempt.clone());
-        let (asked_at, mut min_age) = (Instant::now(), MIN_AGE.min(context.options.lease));
+        let asked_at = Instant::now();
+        let mut min_age = MIN_AGE.min(context.options.lease);
         // A row that this instance has just renewed is young, but no other instance can have believed it since.
         if start_by.is_some() || deferred.flatten().is_some_and(|at| at.elapsed() < min_age) {
             min_age = Duration::ZERO;
@@ -302,7 +305,8 @@ pub(super) async fn record(
 ) -> Result<EarlierRow, Error> {
     let store = async {
         let mut transaction = context.connections.begin_checked().await?;
-        let (connection, store) = (transaction.connection(), context.store());
+        let connection = transaction.connection();
+        let store = context.store();
         let earlier = store.record_attempt(connection, step, consumer, id.as_uuid());
         let earlier = earlier.await.map_err(Error::database(RECORDING))?;
         transaction.commit().await.map(|()| earlier)

@@ -77,7 +77,8 @@ impl DerefMut for Running<'_, '_> {
 impl Admission {
     /// `has_leases` is whether another instance had a lease at the start.
     pub(crate) fn new(context: &Arc<Context>, has_leases: bool, has_delivery_limit: bool) -> Self {
-        let (service, options) = (&context.service, &context.options);
+        let service = &context.service;
+        let options = &context.options;
         // A single writer that hangs stops all others, so slots have no use.
         let concurrency = match service.database.has_single_writer {
             true => 1,
@@ -110,8 +111,11 @@ impl Admission {
         work: Work,
         mut permit: Option<Permit>,
     ) -> Option<Ticket<'_>> {
-        let (stop, connections) = (&self.context.stop, &self.context.connections);
-        let (slots, mut slot, mut waiting) = (self.slots_of(consumer, call), None, None);
+        let stop = &self.context.stop;
+        let connections = &self.context.connections;
+        let slots = self.slots_of(consumer, call);
+        let mut slot = None;
+        let mut waiting = None;
         while !stop.is_cancelled() {
             slot = slot.or_else(|| slots.try_slot());
             let pass = self.context.gates.pass(consumer);
@@ -199,7 +203,8 @@ impl Admission {
     }
 
     fn state(&self, consumer: &str, call: Call, is_paused: bool) -> State {
-        let (slots, circuits) = (self.slots_of(consumer, call), self.circuits.get(consumer));
+        let slots = self.slots_of(consumer, call);
+        let circuits = self.circuits.get(consumer);
         State {
             is_delayed: self.delay.end().is_some(),
             is_paused,

@@ -24,12 +24,14 @@ pub(crate) struct Probe(Arc<ReportedCircuits>, Call);
 
 impl ReportedCircuits {
     pub(super) fn new(context: &Context, consumer: &str) -> Arc<Self> {
-        let (handlers, options) = (&context.handlers, &context.options);
+        let handlers = &context.handlers;
+        let options = &context.options;
         let own = handlers
             .registrations()
             .filter(|one| one.consumer == consumer);
         let calls: Vec<_> = own.map(|one| Some(one.after?.name)).chain([None]).collect();
-        let (backoff, interval) = (options.backoff, options.timers.probe_interval);
+        let backoff = options.backoff;
+        let interval = options.timers.probe_interval;
         let this = Self {
             consumer: handlers.names.shown(consumer).to_owned(),
             circuits: Mutex::new(Circuits::new(&calls, backoff, interval, Instant::now())),
@@ -61,7 +63,8 @@ impl ReportedCircuits {
     pub(super) fn failed(&self, call: Call, failure: &Failure, first_of: Option<String>) {
         let mut circuits = lock(&self.circuits);
         if circuits.failed(call, failure, first_of, Instant::now()) {
-            let (name, reason) = (self.name(call), &failure.reason);
+            let name = self.name(call);
+            let reason = &failure.reason;
             let text = format!(
                 "{name} is open, because messages of several aggregates failed one after another; last error: {reason}"
             );
@@ -75,7 +78,8 @@ impl ReportedCircuits {
         self: &Arc<Self>,
         due: &mut Vec<(Candidate, L)>,
     ) -> (Vec<(Probe, L)>, Duration) {
-        let (mut circuits, now) = (lock(&self.circuits), Instant::now());
+        let mut circuits = lock(&self.circuits);
+        let now = Instant::now();
         let probes = circuits.take_probes(due, now);
         circuits.select(due, now);
         self.set_gauges(&circuits);

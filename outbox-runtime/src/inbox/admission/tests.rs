@@ -57,7 +57,8 @@ fn play(
     (seed, call): (u64, Call),
     error: impl Fn(usize, u64) -> Option<HandlerError>,
 ) -> (usize, Vec<usize>) {
-    let (mut rng, start) = (fastrand::Rng::with_seed(seed), Instant::now());
+    let mut rng = fastrand::Rng::with_seed(seed);
+    let start = Instant::now();
     let backoff = Backoff::new(
         Duration::from_millis(100),
         Duration::from_secs(rng.u64(30..900)),
@@ -78,7 +79,9 @@ fn play(
             id,
         )
     };
-    let (mut parked, mut attempts, mut newest_at) = (Vec::from_iter((0..100).map(new)), 0, 0);
+    let mut parked = Vec::from_iter((0..100).map(new));
+    let mut attempts = 0;
+    let mut newest_at = 0;
     let mut has_closed = false;
     rng.shuffle(&mut parked);
     for second in 0..240 {

@@ -194,7 +194,8 @@ mod tests {
     #[test]
     fn few_attempts_are_wasted_if_every_batch_fails() {
         let mut size = BatchSize::new(100);
-        let (mut single, mut wasted) = (0, 0);
+        let mut single = 0;
+        let mut wasted = 0;
         for _ in 0..10_000 {
             if size.current == 1 {
                 single += 1;

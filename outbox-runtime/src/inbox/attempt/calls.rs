@@ -35,7 +35,8 @@ impl<'a, 'b> Calls<'a, 'b> {
     }
 
     pub(super) fn add(&mut self, row: &'a Row<'a>, attempt: &'a mut Attempt<'b>) {
-        let (handler, registration) = (row.item.handler, row.item.handler.registration);
+        let handler = row.item.handler;
+        let registration = row.item.handler.registration;
         let tries_groups = || self.batching.tries_groups(registration.consumer);
         let can_join = !self.waiting.is_empty()
             && (handler.takes_slices

@@ -50,7 +50,8 @@ impl<'a> Attempt<'a> {
 
     pub(super) fn succeeded(all: &[Self], context: &Context, commits: &RecentCommits) {
         for attempt in all {
-            let (handler, message) = (attempt.item.handler, attempt.item.message);
+            let handler = attempt.item.handler;
+            let message = attempt.item.message;
             match attempt.effect {
                 Effect::Committed | Effect::Late | Effect::Expired => {
                     commits.add_handled(handler, message)
@@ -76,8 +77,10 @@ impl<'a> Attempt<'a> {
     }
 
     fn count(&self, context: &Context) {
-        let (item, counters) = (self.item, &context.counters);
-        let (handler, consumer) = (item.handler, item.handler.registration.consumer);
+        let item = self.item;
+        let counters = &context.counters;
+        let handler = item.handler;
+        let consumer = item.handler.registration.consumer;
         match self.effect {
             Effect::Duplicate if !item.is_in_doubt => counters.duplicate(consumer),
             // The attempt in doubt was successful.
@@ -104,9 +107,13 @@ impl<'a> Attempt<'a> {
 
     /// Also removes the payload from the failure's reason.
     pub(super) fn failed(&self, context: &Context, ticket: &Ticket<'_>, failure: &mut Failure) {
-        let (item, span, metadata) = (self.item, &self.span, &self.item.message.metadata);
+        let item = self.item;
+        let span = &self.span;
+        let metadata = &self.item.message.metadata;
         failure.reason = failure.reason_without(&[&item.message.payload]);
-        let (reason, consumer, attempt) = (&failure.reason, item.handler.name, item.attempt());
+        let reason = &failure.reason;
+        let consumer = item.handler.name;
+        let attempt = item.attempt();
         spans::outcome(span, "failed");
         spans::failed(span, failure.name());
         span.in_scope(|| debug!(reason, "attempt failed"));
@@ -117,7 +124,8 @@ impl<'a> Attempt<'a> {
                 FailureCode::RunsElsewhere | FailureCode::Replay
             );
         if !is_expected {
-            let (id, event) = (metadata.message_id, &metadata.event_type);
+            let id = metadata.message_id;
+            let event = &metadata.event_type;
             let text = format!(
                 "consumer {consumer} failed: {reason} (message {id}, {event}, attempt {attempt})"
             );
@@ -135,7 +143,8 @@ impl<'a> Attempt<'a> {
             spans::outcome(&attempt.span, "rolled_back");
         }
         let payloads = Vec::from_iter(all.iter().map(|one| &*one.item.message.payload));
-        let (reason, messages) = (failure.reason_without(&payloads), all.len());
+        let reason = failure.reason_without(&payloads);
+        let messages = all.len();
         debug!(
             reason,
             messages, "a batch was rolled back; its messages are handled one by one"
@@ -156,7 +165,8 @@ impl<'a> Attempt<'a> {
     }
 
     fn record_duration(&self, context: &Context, outcome: &str) {
-        let (handler, duration) = (self.item.handler.registration, self.started_at.elapsed());
+        let handler = self.item.handler.registration;
+        let duration = self.started_at.elapsed();
         context.counters.attempted(handler, outcome, duration);
     }
 }

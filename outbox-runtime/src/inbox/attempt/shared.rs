@@ -91,7 +91,8 @@ impl Attempts {
         checked: Checked<'_>,
         outcome: &mut Outcome,
     ) -> Result<(), Stop> {
-        let (sharing, handler) = (checked.sharing, item.handler);
+        let sharing = checked.sharing;
+        let handler = item.handler;
         self.context.connections.return_old();
         fault_point(Point::BeforeHandle, Error::database("handling a message")).await?;
         let (leaving, refusal) = leaving(Arc::clone(&self.context), Arc::clone(&checked.row));
@@ -163,7 +164,9 @@ impl LateTransaction<'_> {
 
     /// Runs a step of the unit of work under the handler's timeout, and cancels it if it gets no transaction.
     async fn run<T>(&mut self, step: impl Future<Output = Result<T, Failure>>) -> Result<T, Stop> {
-        let (attempts, item, refusal) = (self.attempts, self.item, &mut self.refusal);
+        let attempts = self.attempts;
+        let item = self.item;
+        let refusal = &mut self.refusal;
         let both = std::pin::pin!(async {
             tokio::select! {
                 biased;

@@ -153,7 +153,8 @@ impl Attempts {
                 .reset(first.item.handler.registration.consumer);
         }
         if let (Some(sharing), [only]) = (&self.sharing, attempts) {
-            let (choice, handler) = (&sharing.choice, only.item.handler);
+            let choice = &sharing.choice;
+            let handler = only.item.handler;
             match (&result, only.footprint) {
                 (Ok(()), Some(footprint)) => choice.committed(handler, footprint),
                 (Ok(()), None) => {}
@@ -250,7 +251,8 @@ impl Attempts {
         }));
         let mut verdicts = self.prechecks.run(transaction, &new).await?.into_iter();
         for (index, (row, attempt)) in rows.iter_mut().zip(attempts).enumerate() {
-            let (consumer, key) = (row.item.handler.registration.consumer, row.keyed().key);
+            let consumer = row.item.handler.registration.consumer;
+            let key = row.keyed().key;
             if row.result == ReserveResult::LaneParked {
                 let to_park = MessageToPark::untried(
                     consumer,
@@ -298,7 +300,9 @@ impl Attempts {
         let progress = end.progress;
         let mut written = WrittenChanges::default();
         while let Some(call) = calls.pop() {
-            let (first, more, spans) = (call.first.0, call.more_rows(), call.group_spans());
+            let first = call.first.0;
+            let more = call.more_rows();
+            let spans = call.group_spans();
             let is_own_span = is_batch && spans.is_empty();
             let span = if is_own_span {
                 call.first.1.span.clone()

@@ -105,7 +105,8 @@ impl Claims {
 
     /// Renews the short claims, also during a shutdown. It runs in another task than the requests, which may block theirs.
     pub(crate) async fn renew(&self) -> Infallible {
-        let (service, fifth) = (&self.context.service, self.duration / 5);
+        let service = &self.context.service;
+        let fifth = self.duration / 5;
         loop {
             sleep(fifth / 2).await;
             let start = Instant::now();

@@ -86,7 +86,8 @@ pub(super) struct DirectLimits {
 
 impl DirectLimits {
     pub(super) fn new(context: &Context) -> Self {
-        let (calls, options) = (context.handlers.calls(), &context.options);
+        let calls = context.handlers.calls();
+        let options = &context.options;
         Self {
             is_slow: calls
                 .map(|call| (call.name, AtomicBool::new(false)))
@@ -109,7 +110,8 @@ impl ExternalCalls {
 
     /// It must have a task of its own, because it continues after its reply.
     pub(crate) async fn make_direct(&self, delivered: Delivered) -> Option<()> {
-        let (handler, call) = (delivered.handler, delivered.handler.registration.after?);
+        let handler = delivered.handler;
+        let call = delivered.handler.registration.after?;
         #[cfg(feature = "testing")]
         let _running = self.context.service.fault_plan.start_call();
         let waiting = self.wait_for_slot(&delivered, call);
@@ -155,7 +157,8 @@ impl ExternalCalls {
         let admission = &self.attempts.admission;
         let limits = &self.limits;
         let start = Instant::now();
-        let (handler, consumer) = (delivered.handler, delivered.handler.registration.consumer);
+        let handler = delivered.handler;
+        let consumer = delivered.handler.registration.consumer;
         let behind = delivered.audience.as_deref().and_then(Audience::behind);
         let delays_others = behind.is_none_or(|all| {
             all.len() > 1 || self.context.consumers().event_types_of(consumer).len() > 1
@@ -238,15 +241,15 @@ impl ExternalCalls {
         claimed: &ClaimedCall,
         reason: ParkReason,
     ) -> Option<i64> {
-        let (service, parking) = (&self.context.service, &self.attempts.parking);
-        let (consumer, message) = (
-            pending.handler.registration.consumer,
-            &pending.taken.message,
-        );
+        let service = &self.context.service;
+        let parking = &self.attempts.parking;
+        let consumer = pending.handler.registration.consumer;
+        let message = &pending.taken.message;
         let key = Some(&*pending.idempotency_key);
         let to_park = MessageToPark::untried(consumer, key, message, reason);
         let park = async {
-            let (store, failed) = (self.context.store(), || Error::database(PARKING));
+            let store = self.context.store();
+            let failed = || Error::database(PARKING);
             fault_point(Point::BeforePark, failed()).await?;
             let mut transaction = service.begin_own().await?;
             let row = claimed.own_row(

@@ -53,7 +53,8 @@ impl UnsettledCalls {
             let name = call.name;
             let rows = || all.iter().filter(|row| row.name == name);
             let count = |state| rows().filter(|row| row.state == state).count();
-            let (running, unknown) = (count(CallState::Running), count(CallState::Unknown));
+            let running = count(CallState::Running);
+            let unknown = count(CallState::Unknown);
             for (state, count) in [("running", running), ("unknown", unknown)] {
                 let labels = [("call", name), ("state", state)];
                 metrics.set(&UNSETTLED_CALLS, &labels, count as f64);
@@ -128,7 +129,8 @@ async fn end_discarded(context: &Context, calls: &[CallRow]) -> Result<(), Error
         return Ok(());
     }
     let mut transaction = context.service.begin_own().await?;
-    let (connection, store) = (transaction.connection(), context.store());
+    let connection = transaction.connection();
+    let store = context.store();
     for id in ids {
         let ended = match store.lock_call(connection, id).await {
             Ok(row) if row.state == CallState::Unknown => store.end_call(connection, id).await,

@@ -73,11 +73,11 @@ impl PendingCall<'_> {
         claimed: &ClaimedCall,
         held: &HeldClaim<'_>,
     ) -> Result<Lookup<String>, FailedRequest> {
-        let (name, message, row) = (self.call.name, &self.taken.message, &claimed.row);
-        let (span, start) = (
-            spans::call(&message.metadata, name, row.id, row.attempts),
-            Instant::now(),
-        );
+        let name = self.call.name;
+        let message = &self.taken.message;
+        let row = &claimed.row;
+        let span = spans::call(&message.metadata, name, row.id, row.attempts);
+        let start = Instant::now();
         let request = Box::pin(self.run_function(context, claimed).instrument(span.clone()));
         let result = tokio::select! {
             biased;
@@ -111,7 +111,8 @@ impl PendingCall<'_> {
             Ok(_) => _ = ticket.succeeded(),
             Err(FailedRequest { failure, .. }) => {
                 spans::failed(&span, outcome);
-                let (reason, id) = (&failure.reason, message.metadata.message_id);
+                let reason = &failure.reason;
+                let id = message.metadata.message_id;
                 debug!(parent: &span, reason, "an external call failed");
                 let text = format!("external call {name} failed: {reason} (message {id})");
                 context

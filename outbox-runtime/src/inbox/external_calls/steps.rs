@@ -101,7 +101,8 @@ impl ExternalCalls {
         };
         let idempotency_key = key_of_parked(handler, taken)?;
         let keyed = KeyedMessage::new(handler, &taken.message, &idempotency_key);
-        let (store, connection) = (self.context.store(), transaction.connection());
+        let store = self.context.store();
+        let connection = transaction.connection();
         let (owner, _) = store
             .handled_under(connection, keyed.reservation(None, None))
             .await?;
@@ -131,7 +132,9 @@ impl ExternalCalls {
         pending: PendingCall<'_>,
         work: Work,
     ) -> Result<Sent, Error> {
-        let (context, call, taken) = (&self.context, pending.call, pending.taken);
+        let context = &self.context;
+        let call = pending.call;
+        let taken = pending.taken;
         let admission = &self.attempts.admission;
         let ticket = admission.admit(&lane.consumer, Some(call.name), work, None);
         let Some(mut ticket) = ticket.await.filter(Ticket::may_run) else {
@@ -291,7 +294,8 @@ impl ExternalCalls {
         result: &Result<Lookup<String>, FailedRequest>,
         parked_id: Option<i64>,
     ) {
-        let (context, name) = (&self.context, pending.call.name);
+        let context = &self.context;
+        let name = pending.call.name;
         let new_id = parked_id.filter(|&id| result.is_err() && id != pending.taken.id);
         let parked = new_id.map(|id| TakenMessage::untried(id, pending.taken.message.clone()));
         let message = (pending.call, parked.as_ref().unwrap_or(pending.taken));
@@ -327,7 +331,8 @@ impl ExternalCalls {
         answer: &str,
         parked_id: Option<i64>,
     ) -> Sent {
-        let (row, registration) = (&claimed.row, pending.handler.registration);
+        let row = &claimed.row;
+        let registration = pending.handler.registration;
         // The row has the key of the first message that needed the call.
         let is_own = row.consumer == registration.consumer
             && row.idempotency_key == pending.idempotency_key
@@ -360,7 +365,8 @@ impl ExternalCalls {
         pending: &PendingCall<'_>,
         claimed: &ClaimedCall,
     ) -> Result<Option<RunGuard>, Error> {
-        let (call, crashes) = (pending.call, &self.attempts.admission.crashes);
+        let call = pending.call;
+        let crashes = &self.attempts.admission.crashes;
         // Each repetition is watched, because it comes after the end of a claim, when other signs of a crash are gone.
         if claimed.row.attempts <= 1 && !crashes.watches_first_requests() {
             return Ok(Some(crashes.begin_unwatched().await));

@@ -47,7 +47,8 @@ pub(crate) struct Handler {
 impl Handler {
     /// Names the handler or its external call in a plan of faults.
     pub(crate) const fn code(self, call: Option<&'static str>) -> crate::fault::Code {
-        let (shown, stored) = (self.name, self.registration.consumer);
+        let shown = self.name;
+        let stored = self.registration.consumer;
         crate::fault::Code {
             consumer: crate::fault::ConsumerName { shown, stored },
             event_type: self.registration.event_type,

@@ -181,10 +181,12 @@ impl AckCheck {
         found: &Acknowledged,
         baseline: Option<&Baseline>,
     ) -> Result<AckVerdict, Error> {
-        let (context, mut is_certain) = (&self.context, found.is_complete);
+        let context = &self.context;
+        let mut is_certain = found.is_complete;
         let mut commits = Vec::new();
         for (message, published_at) in &found.messages {
-            let (metadata, before) = (&message.metadata, commits.len());
+            let metadata = &message.metadata;
+            let before = commits.len();
             for handler in context.handlers.accepting(metadata) {
                 let consumer = handler.registration.consumer;
                 let name = (consumer.to_owned(), metadata.event_type.clone());
@@ -204,7 +206,8 @@ impl AckCheck {
                 commits.len() > before && context.consumers_elsewhere(metadata).is_empty();
         }
         if !commits.is_empty() {
-            let (mut connection, store) = (context.service.connection().await?, context.store());
+            let mut connection = context.service.connection().await?;
+            let store = context.store();
             // Retention can remove keys during the query, so it is repeated without those that may be gone.
             loop {
                 let asked = Vec::from_iter(commits.iter().map(|(commit, _)| commit.clone()));
@@ -231,7 +234,8 @@ impl AckCheck {
 
     /// A consumer starts only after all instances know its handlers. The handlers of other programs stay until they end.
     fn handlers_after(&self, baseline: &Baseline) -> BTreeSet<(String, String)> {
-        let (known, own) = (self.context.consumers(), self.context.handlers.keys());
+        let known = self.context.consumers();
+        let own = self.context.handlers.keys();
         let mut all = baseline.handlers.clone();
         all.retain(|(consumer, event_type)| known.of(event_type).any(|name| name == consumer));
         all.extend(own.into_iter().map(|key| (key.consumer, key.event_type)));
@@ -239,7 +243,8 @@ impl AckCheck {
     }
 
     async fn report(&self, found: &Acknowledged) -> Result<(), Error> {
-        let (service, kind) = (&self.context.service, IncidentKind::LostCommits);
+        let service = &self.context.service;
+        let kind = IncidentKind::LostCommits;
         let detail = format!(
             "acknowledged messages in {} have no effect: the database has lost commits of handlers, or another \
              database has taken them from the consumer group",

@@ -200,7 +200,8 @@ mod tests {
             repeats_effect,
             ..transient()
         };
-        let (mut message, mut times) = (taken(0, None), vec![Duration::ZERO]);
+        let mut message = taken(0, None);
+        let mut times = vec![Duration::ZERO];
         while let RetryVerdict::RetryAfter(delay) =
             verdict(policy, Backoff::default(), &failure, Some(&message))
         {
@@ -241,7 +242,8 @@ mod tests {
     #[test]
     fn one_other_release_tries_an_undecodable_message() {
         let failure = Failure::of_handler(&HandlerError::undecodable("unknown field"));
-        let (first, second) = (taken(1, None), taken(1, Some("1.0")));
+        let first = taken(1, None);
+        let second = taken(1, Some("1.0"));
         assert_eq!(decide(&failure, Some(&first)), RetryVerdict::WaitForRelease);
         assert_eq!(decide(&failure, Some(&second)), RetryVerdict::Dead);
     }

@@ -57,7 +57,8 @@ impl Parking {
         mut transaction: WriteTransaction,
         dead: Option<DeadLetter<'_>>,
     ) -> Result<bool, Error> {
-        let (context, store) = (&self.context, self.context.store());
+        let context = &self.context;
+        let store = self.context.store();
         // The event that has the key has had its effect, or still can.
         let dead = dead.filter(|dead| !dead.failure.cause.is_reused_key());
         let found = dead.and_then(|dead| {
@@ -71,7 +72,8 @@ impl Parking {
         let Some((handler, dead)) = found else {
             return transaction.commit().await.map(|()| false);
         };
-        let (id, mut written) = (dead.message.metadata.message_id, None);
+        let id = dead.message.metadata.message_id;
+        let mut written = None;
         if let Some(event) = handler.registration.failure_event() {
             written = Some((
                 event.name(),
@@ -153,7 +155,8 @@ impl Parking {
                 .write_event(transaction, &cause, &*event, &dead.message.payload)
                 .await;
         }
-        let (store, key) = (self.context.store(), handler.key(dead.message));
+        let store = self.context.store();
+        let key = handler.key(dead.message);
         let Ok(key) = key else {
             return Ok(Err("the message has no idempotency key".to_owned()));
         };
@@ -184,7 +187,8 @@ impl Parking {
         handler: Handler,
         event: &dyn FailureEvent,
     ) -> Result<(Box<dyn AnyEvent>, MessageContext), String> {
-        let (message, registration) = (dead.message, handler.registration);
+        let message = dead.message;
+        let registration = handler.registration;
         let is_over = dead.call.is_some_and(|row| row.state == CallState::NotSent)
             || dead.may_repeat(handler) && registration.has_final_failure();
         if registration.after.is_some() && !is_over {

@@ -82,7 +82,8 @@ impl Parking {
             Ok((parked, self.commit(transaction, dead).await?))
         };
         let (parked, is_finished) = context.service.unless_lost(PARKING, Box::pin(park)).await?;
-        let (consumer, failure) = (to_park.consumer, to_park.failure);
+        let consumer = to_park.consumer;
+        let failure = to_park.failure;
         self.count_parked(to_park, parked);
         if parked == ParkResult::First && !is_finished {
             if let Some(failure) = failure {
@@ -104,7 +105,8 @@ impl Parking {
         message: &Message,
         reason: ParkReason,
     ) -> bool {
-        let (service, connections) = (&self.context.service, &self.context.connections);
+        let service = &self.context.service;
+        let connections = &self.context.connections;
         let park = |all: Vec<(Handler, String, Message, ParkReason)>| async move {
             fault_point(Point::BeforePark, Error::database(PARKING)).await?;
             let all =
@@ -183,7 +185,8 @@ impl Parking {
         transaction: &mut WriteTransaction,
         to_park: MessageToPark<'_>,
     ) -> Result<ParkResult, Error> {
-        let (context, metadata) = (&self.context, &to_park.message.metadata);
+        let context = &self.context;
+        let metadata = &to_park.message.metadata;
         let policy = context.options.policy(to_park.consumer);
         let is_alone = to_park
             .failure
@@ -221,7 +224,8 @@ impl Parking {
 
     /// Returns `None` if the message has no key, or no handler in this program.
     fn keyed<'a>(&self, to_park: MessageToPark<'a>) -> Option<KeyedMessage<'a>> {
-        let (message, key) = (to_park.message, to_park.idempotency_key?);
+        let message = to_park.message;
+        let key = to_park.idempotency_key?;
         let handler = self
             .context
             .handlers
@@ -260,7 +264,8 @@ impl Parking {
         taken: &TakenMessage,
         failure: &Failure,
     ) -> FailedRetry {
-        let (consumer, metadata) = (&lane.consumer, &taken.message.metadata);
+        let consumer = &lane.consumer;
+        let metadata = &taken.message.metadata;
         let parked = self
             .apply_retry_policy(consumer, &taken.message, failure, Some(taken))
             .await;
@@ -316,7 +321,8 @@ impl Parking {
         if handler.is_some_and(|one| !one.registration.can_cancel()) {
             return Ok(false);
         }
-        let (store, id) = (self.context.store(), message.metadata.message_id.as_uuid());
+        let store = self.context.store();
+        let id = message.metadata.message_id.as_uuid();
         let locked = store.lock_cancellation(transaction.connection(), consumer, id);
         locked.await.map_err(Error::database(PARKING))
     }
@@ -406,7 +412,8 @@ impl Parking {
             "" => "dead letter without a consumer".to_owned(),
             name => format!("dead letter of consumer {name}"),
         };
-        let (cause, id) = (&failure.cause, message.metadata.message_id);
+        let cause = &failure.cause;
+        let id = message.metadata.message_id;
         let text = format!("{topic}: {cause} (message {id}); see `outbox messages list`");
         context.health.log(Level::ERROR, &topic, text);
     }

@@ -148,7 +148,8 @@ impl<'a> Dispatch<'a> {
         mut pending: VecDeque<Pending>,
         mut permit: Option<Permit>,
     ) -> Option<Option<Permit>> {
-        let (context, admission) = (&self.attempts.context, &self.attempts.admission);
+        let context = &self.attempts.context;
+        let admission = &self.attempts.admission;
         let metadata = &self.received.message.metadata;
         let mut failures = 0;
         let mut problem = None;
@@ -160,7 +161,8 @@ impl<'a> Dispatch<'a> {
                     context.stop.run_until_cancelled(sleep_until(at)).await?;
                 }
             }
-            let (consumer, way) = (next.consumer(), self.way(&next));
+            let consumer = next.consumer();
+            let way = self.way(&next);
             let work = work_of(way);
             let long_runs = &context.service.long_runs;
             if long_runs.has_handler(consumer, metadata.message_id) && !withdrawn.is_cancelled() {
@@ -202,7 +204,8 @@ impl<'a> Dispatch<'a> {
                 Outcome::RepeatAfter(delay) => delay,
                 Outcome::NotParked(reason) => {
                     failures += 1;
-                    let (event, version) = (&metadata.event_type, metadata.schema_version);
+                    let event = &metadata.event_type;
+                    let version = metadata.schema_version;
                     // Without the message's id, the health counts messages with the same reason.
                     let text = format!(
                         "a message of {event} v{version} can neither be handled nor parked, and is retried: {reason}"
@@ -376,7 +379,8 @@ impl<'a> Dispatch<'a> {
         message: &Message,
         earlier: &mut EarlierAttempts,
     ) -> Outcome {
-        let (consumer, parking) = (handler.registration.consumer, &self.attempts.parking);
+        let consumer = handler.registration.consumer;
+        let parking = &self.attempts.parking;
         self.attempts.context.counters.failed_attempt();
         if let AfterFailure::Repeat(delay) = earlier.after_failure(&failure) {
             self.attempts.context.counters.retried(consumer);

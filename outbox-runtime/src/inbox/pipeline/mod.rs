@@ -187,7 +187,8 @@ impl Pipeline {
         mut permit: Option<Permit>,
         earlier: EarlierAttempts,
     ) -> Option<()> {
-        let (context, attempts) = (&self.context, &*self.attempts);
+        let context = &self.context;
+        let attempts = &*self.attempts;
         let dispatch = Dispatch {
             attempts,
             received,
@@ -220,7 +221,8 @@ impl Pipeline {
     /// Permits are given out in the order of arrival. If all messages of a slow consumer's backlog queued for them, an
     /// urgent event would wait for 200 slow handlers. So only one of those messages queues at a time.
     async fn first_permit(&self, received: &ReceivedMessage) -> Option<Permit> {
-        let (context, slots) = (&self.context, &self.attempts.admission.slots);
+        let context = &self.context;
+        let slots = &self.attempts.admission.slots;
         let audience = received.audience.as_deref();
         let is_behind = audience.and_then(Audience::behind).is_some();
         let slow = received
@@ -266,7 +268,8 @@ impl Pipeline {
 
     /// Handles batches until the queue is empty or the consumer stops.
     async fn run_batches(self: Arc<Self>, queue: Arc<BatchQueue>, mut worker: TaskTrackerToken) {
-        let (admission, consumer) = (&self.attempts.admission, queue.consumer);
+        let admission = &self.attempts.admission;
+        let consumer = queue.consumer;
         loop {
             let starting = queue.wait_for_start(&self.attempts).await;
             let Some(ticket) = admission.admit(consumer, None, Work::Ordinary, None).await else {
@@ -298,7 +301,9 @@ impl Pipeline {
     ) {
         let attempts = &self.attempts;
         let mut seen = HashSet::new();
-        let (mut together, mut alone, mut later) = (Vec::new(), Vec::new(), Vec::new());
+        let mut together = Vec::new();
+        let mut alone = Vec::new();
+        let mut later = Vec::new();
         for lane in lanes {
             let handler = self.batch_handler(&lane.current);
             let key = handler.and_then(|one| one.key_in_batch(&lane.current.message));
@@ -358,7 +363,8 @@ impl Pipeline {
         let mut finished = Vec::with_capacity(lanes.len());
         for mut lane in lanes {
             lane.current.finished_handlers += 1;
-            let (received, context) = (&lane.current, &*self.context);
+            let received = &lane.current;
+            let context = &*self.context;
             let has_next = received
                 .handlers(context)
                 .nth(received.finished_handlers)

@@ -43,8 +43,10 @@ impl Recipients {
 
     /// Finds the recipients that have not finished with a message.
     pub(super) fn find(&self, received: &ReceivedMessage) -> impl Iterator<Item = Recipient> {
-        let (context, metadata) = (&self.context, &received.message.metadata);
-        let (handlers, options) = (&context.handlers, &context.options);
+        let context = &self.context;
+        let metadata = &received.message.metadata;
+        let handlers = &context.handlers;
+        let options = &context.options;
         let others = received.consumers_elsewhere(context).into_iter();
         let others = others.map(|name| OtherConsumer {
             has_other_version: handlers.has(&name, &metadata.event_type),
@@ -66,7 +68,8 @@ impl Recipients {
 
     /// Counts and logs a route. Returns its recipient, if it has one.
     fn follow(&self, route: Route<'_, Handler>, message: &Message) -> Option<Recipient> {
-        let (counters, metadata) = (&self.context.counters, &message.metadata);
+        let counters = &self.context.counters;
+        let metadata = &message.metadata;
         match route {
             Route::Own(handler) => Some(Recipient::Own(handler)),
             Route::OtherProgram(consumer) => Some(Recipient::OfOtherProgram(consumer)),
@@ -92,7 +95,8 @@ impl Recipients {
                 )))
             }
             Route::RepublishedWithoutHandler(consumer) => {
-                let (consumer, id) = (error_text::cause(consumer, &[], &[]), metadata.message_id);
+                let consumer = error_text::cause(consumer, &[], &[]);
+                let id = metadata.message_id;
                 let text = format!(
                     "a republished event names a consumer without a handler for it: {consumer}; message {id} is acknowledged"
                 );

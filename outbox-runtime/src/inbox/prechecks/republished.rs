@@ -20,11 +20,13 @@ pub(super) async fn check(
     transaction: &mut WriteTransaction,
     keyed: KeyedMessage<'_>,
 ) -> Result<PrecheckVerdict, Failure> {
-    let (consumer, metadata) = (keyed.handler.registration.consumer, &keyed.message.metadata);
+    let consumer = keyed.handler.registration.consumer;
+    let metadata = &keyed.message.metadata;
     if metadata.allows_repeated_effects() {
         return Ok(PrecheckVerdict::Run(None));
     }
-    let (connection, store) = (transaction.connection(), context.store());
+    let connection = transaction.connection();
+    let store = context.store();
     let message_id = metadata.message_id.as_uuid();
     let (removed_until, is_discarded) = store
         .traces(connection, consumer, message_id)

@@ -19,11 +19,10 @@ impl KeyedMessage<'_> {
         context: &Context,
         transaction: &mut WriteTransaction,
     ) -> Result<PrecheckVerdict, Failure> {
-        let (tick, store) = (&self.message.metadata, context.store());
-        let (schedule, connection) = (
-            tick.schedule().unwrap_or_default(),
-            transaction.connection(),
-        );
+        let tick = &self.message.metadata;
+        let store = context.store();
+        let schedule = tick.schedule().unwrap_or_default();
+        let connection = transaction.connection();
         if tick.producer != context.service.name() {
             let rival = store.rival_schedule(connection, schedule, tick).await;
             if let Some(is_running) = rival.map_err(Error::database(CHECKING))? {

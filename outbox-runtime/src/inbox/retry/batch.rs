@@ -15,8 +15,10 @@ impl LaneRetries {
         consumer: &str,
         mut lanes: Vec<DueLane>,
     ) -> Result<Vec<DueLane>, Error> {
-        let (attempts, connections) = (&self.attempts, &self.context.connections);
-        let (admission, crashes) = (&attempts.admission, &attempts.admission.crashes);
+        let attempts = &self.attempts;
+        let connections = &self.context.connections;
+        let admission = &attempts.admission;
+        let crashes = &attempts.admission.crashes;
         let size = attempts.batching.size(consumer);
         let mut alone = Vec::new();
         while lanes.len() > 1 && !crashes.is_watching_retries() {

@@ -69,7 +69,8 @@ impl LaneRetries {
         mut probe: Option<Probe>,
         rejoins: bool,
     ) -> Result<(), Error> {
-        let (service, admission) = (&self.context.service, &self.attempts.admission);
+        let service = &self.context.service;
+        let admission = &self.attempts.admission;
         let mut conflicts = 0;
         let mut is_successor = false;
         // Most lanes of a burst have one message.
@@ -148,10 +149,8 @@ impl LaneRetries {
 
     /// Removes a lane that is probably empty in a commit that it shares, if other messages wait. Returns whether it is gone.
     async fn remove_together(&self, lane: &DueLane) -> bool {
-        let (slots, handler) = (
-            &self.attempts.admission.slots,
-            self.context.handlers.of_lane(lane),
-        );
+        let slots = &self.attempts.admission.slots;
+        let handler = self.context.handlers.of_lane(lane);
         let call = handler.and_then(|one| one.registration.after);
         let is_busy = self.context.connections.is_awaited()
             || !slots.of(&lane.consumer).has_free_slot()
@@ -274,7 +273,8 @@ impl LaneRetries {
         transaction: &mut WriteTransaction,
         lane: &DueLane,
     ) -> Result<TakeResult, Error> {
-        let (connection, store) = (transaction.connection(), self.context.store());
+        let connection = transaction.connection();
+        let store = self.context.store();
         let taken = store.take_message(connection, &lane.consumer, &lane.lane);
         taken
             .await
@@ -294,7 +294,8 @@ impl LaneRetries {
     /// Returns `false` if all such handlers have ended.
     async fn wait_for_program(&self, lane: &DueLane, metadata: &Metadata) -> Result<bool, Error> {
         let mut transaction = self.context.connections.begin_checked().await?;
-        let (connection, store) = (transaction.connection(), self.context.store());
+        let connection = transaction.connection();
+        let store = self.context.store();
         let list = store
             .consumer_list(connection)
             .await
@@ -325,7 +326,8 @@ impl LaneRetries {
         consumer: &str,
         lanes: &[&str],
     ) -> Result<Vec<String>, Error> {
-        let (connection, store) = (transaction.connection(), self.context.store());
+        let connection = transaction.connection();
+        let store = self.context.store();
         let gone = store
             .remove_empty_lanes(connection, consumer, lanes)
             .await

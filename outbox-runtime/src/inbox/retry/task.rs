@@ -108,8 +108,10 @@ impl RetryTask {
         filter: FilterObserver,
         count: &ParkedCountTask,
     ) -> Self {
-        let (context, batching) = (&attempts.context, &attempts.batching);
-        let (handlers, concurrency) = (&context.handlers, context.connections.concurrency);
+        let context = &attempts.context;
+        let batching = &attempts.batching;
+        let handlers = &context.handlers;
+        let concurrency = context.connections.concurrency;
         let calls: usize = handlers.calls().map(|call| call.concurrency).sum();
         let batch = batching.consumers().map(|one| batching.size(one)).max();
         let in_batches = concurrency.saturating_mul(batch.unwrap_or(1));
@@ -135,10 +137,14 @@ impl RetryTask {
 
     /// Starts to retry the lanes that are due. Returns the time until the next one can be.
     async fn start_due(&mut self) -> Result<Duration, Error> {
-        let (context, admission) = (Arc::clone(&self.context), &self.attempts.admission);
-        let (known, mut wait) = (context.consumers(), context.options.poll_interval);
+        let context = Arc::clone(&self.context);
+        let admission = &self.attempts.admission;
+        let known = context.consumers();
+        let mut wait = context.options.poll_interval;
         let ended = known.ended_consumers.iter().map(String::as_str);
-        let (mut consumers, mut with_newest, mut compared) = (Vec::new(), Vec::new(), MANY_LANES);
+        let mut consumers = Vec::new();
+        let mut with_newest = Vec::new();
+        let mut compared = MANY_LANES;
         for consumer in self.consumers.iter().copied().chain(ended) {
             match admission.circuits.get(consumer).map(|all| all.search()) {
                 _ if admission.parks_all(consumer) => {}
@@ -192,8 +198,11 @@ impl RetryTask {
         lanes: impl Iterator<Item = DueLane>,
         was_idle: bool,
     ) -> Duration {
-        let (handlers, batching) = (&self.context.handlers, &self.attempts.batching);
-        let (mut due, mut needed, mut wait) = (Vec::new(), Vec::new(), Duration::MAX);
+        let handlers = &self.context.handlers;
+        let batching = &self.attempts.batching;
+        let mut due = Vec::new();
+        let mut needed = Vec::new();
+        let mut wait = Duration::MAX;
         for lane in lanes {
             let handler = handlers.of_lane(&lane).filter(|_| !lane.has_answer);
             let call = handler.and_then(|one| Some(one.registration.after?.name));

@@ -46,10 +46,8 @@ impl SagaCountTask {
     }
 
     async fn report_sagas(&self) -> Result<(), Error> {
-        let (counts, metrics) = (
-            self.context.service.saga_counts().await?,
-            self.context.service.metrics(),
-        );
+        let counts = self.context.service.saga_counts().await?;
+        let metrics = self.context.service.metrics();
         for saga in self.context.handlers.sagas() {
             let count = counts.iter().find(|count| count.saga == saga);
             let (running, overdue) = count.map_or((0, 0), |count| (count.running, count.overdue));

@@ -81,7 +81,8 @@ async fn take_number(
     parked_in: Option<&str>,
 ) -> Result<Number, Failure> {
     let position = Position::of(rule, keyed.handler, keyed.message)?;
-    let (numbered, number) = (position.numbered(rule), position.number);
+    let numbered = position.numbered(rule);
+    let number = position.number;
     let key = StreamKey {
         consumer: keyed.handler.registration.consumer,
         stream: &position.stream,
@@ -131,7 +132,8 @@ async fn park_early(
     (key, number): (StreamKey<'_>, i64),
     cause: String,
 ) -> Result<Effect, sqlx::Error> {
-    let (store, options) = (context.store(), &context.options);
+    let store = context.store();
+    let options = &context.options;
     store.expect_early(connection, key, number).await?;
     store
         .release_key(connection, key.consumer, keyed.key)

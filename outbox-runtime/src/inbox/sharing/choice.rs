@@ -97,7 +97,8 @@ impl Choice {
     }
 
     fn is_busy(&self, open_lanes: usize) -> bool {
-        let (mut until, now) = (lock(&self.busy_until), Instant::now());
+        let mut until = lock(&self.busy_until);
+        let now = Instant::now();
         if open_lanes >= self.busy_lanes {
             *until = (now + BUSY_LINGERS).max(*until);
         }
@@ -137,7 +138,8 @@ impl Choice {
     /// Logs each reason of a handler once.
     fn log(&self, handler: Handler, reason: &'static str) {
         if lock(&self.logged).insert((address(handler), reason)) {
-            let (function, consumer) = (handler.registration.function, handler.name);
+            let function = handler.registration.function;
+            let consumer = handler.name;
             info!(parent: log_parent(), consumer, "{function} can't share the commit of a message: {reason}");
         }
     }
@@ -166,7 +168,8 @@ fn obstacle(
     combines_writes: bool,
     handler: Handler,
 ) -> Option<(String, bool)> {
-    let (registration, tenants) = (handler.registration, handler.tenants);
+    let registration = handler.registration;
+    let tenants = handler.tenants;
     let fixed = match registration.after {
         _ if !combines_writes => "this database needs a statement for each change",
         #[cfg(feature = "testing")]

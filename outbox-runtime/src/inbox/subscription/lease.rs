@@ -53,7 +53,8 @@ impl<'a> InstanceLease<'a> {
         registration: Registration<'a>,
         all: u16,
     ) -> Self {
-        let (service, now) = (context.service.clone(), Instant::now());
+        let service = context.service.clone();
+        let now = Instant::now();
         let mut duration = context.options.lease_duration();
         if service.database.has_single_writer && all == 0 {
             duration *= SINGLE_WRITER_FACTOR;
@@ -151,7 +152,8 @@ impl<'a> InstanceLease<'a> {
             self.renew(begin).await
         });
         let result = service.in_time(limit, RENEWING, updated).await;
-        let (health, options) = (&self.context.health, &self.context.options);
+        let health = &self.context.health;
+        let options = &self.context.options;
         match result {
             Ok(()) => {
                 self.failures = 0;
@@ -181,7 +183,8 @@ impl<'a> InstanceLease<'a> {
             self.lease.in_time(RENEWING, store).await?;
         }
         let mut used = self.registration.used().clone();
-        let (list, marks) = (used.number, self.context.gates.marks());
+        let list = used.number;
+        let marks = self.context.gates.marks();
         used.handlers.extend(&marks);
         self.lease.used_list = Some(used);
         self.lease.report.published = Some(self.lag.get());

@@ -149,7 +149,8 @@ impl GroupOwnership {
         broker: &dyn GroupInspector,
         subscription: &Subscription,
     ) -> Result<GroupAccess, OwnershipError> {
-        let (service, group) = (&self.context.service, &subscription.group);
+        let service = &self.context.service;
+        let group = &subscription.group;
         let failed = |error| OwnershipError::Database(Arc::new(error));
         let address = broker.address();
         let mark = IncidentMark::Reader(&address);
@@ -202,10 +203,8 @@ impl GroupOwnership {
 
     /// Also returns whether the inbox has never read at this broker.
     async fn read_label(&self, mark: IncidentMark<'_>) -> Result<(InboxLabel, bool), Error> {
-        let (mut connection, store) = (
-            self.context.service.connection().await?,
-            self.context.store(),
-        );
+        let mut connection = self.context.service.connection().await?;
+        let store = self.context.store();
         let times = store.inbox_times(&mut *connection).await;
         let (registered_at, now) = times.map_err(Error::database(TAKING_OVER))?;
         let marks = store.read_marks(&mut *connection).await;
@@ -247,7 +246,8 @@ mod tests {
 
     #[test]
     fn only_a_long_refusal_outlasts_a_restart_of_the_owner() {
-        let (start, mut refusal) = (Instant::now(), Refusal::default());
+        let start = Instant::now();
+        let mut refusal = Refusal::default();
         for (second, is_owned, is_refused) in [
             (0, None, false),
             (1, Some(true), true),

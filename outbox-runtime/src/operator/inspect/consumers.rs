@@ -139,7 +139,8 @@ pub(super) fn consumers(
         let summary = parked
             .iter()
             .find(|one| one.consumer.as_ref() == Some(name));
-        let (mut parked, per_second) = (parked_of(Some(name), parked), rate_of(Some(name), rates));
+        let mut parked = parked_of(Some(name), parked);
+        let per_second = rate_of(Some(name), rates);
         if paused.is_some() {
             parked.stalled = 0;
         } else if per_second >= WORKING_RATE {

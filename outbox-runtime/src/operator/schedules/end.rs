@@ -70,7 +70,8 @@ impl Operations {
         let Mode::Apply(note) = mode else {
             return Ok(names);
         };
-        let (mut ended, note) = (Vec::new(), note.row(self.service.clock.new_id()));
+        let mut ended = Vec::new();
+        let note = note.row(self.service.clock.new_id());
         for chunk in names.chunks(CHUNK) {
             ended.extend(retry(|| self.end_chunk(chunk, &tenants, tenant, note)).await?);
         }

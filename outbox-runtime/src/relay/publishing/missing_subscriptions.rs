@@ -34,7 +34,8 @@ impl MissingSubscriptions {
         results: &[Result<(), PublishError>],
     ) {
         let mut event_types = lock(&self.event_types);
-        let (mut count, mut has_changed) = (0, false);
+        let mut count = 0;
+        let mut has_changed = false;
         for (message, result) in messages.iter().zip(results) {
             let event_type = message.metadata.event_type.as_str();
             match result {

@@ -74,7 +74,8 @@ pub(super) type PublishCallResult = Result<(PublishCall, Vec<PublishResult>), Jo
 impl Publishing {
     pub(super) fn new(publisher: Arc<dyn Publisher>, context: &Context) -> Self {
         let now = Instant::now();
-        let (options, metrics) = (&context.options, context.service.metrics());
+        let options = &context.options;
+        let metrics = context.service.metrics();
         Self {
             publisher,
             lanes: Lanes::default(),

@@ -164,7 +164,8 @@ impl Subscribers {
 }
 
 async fn read(context: &Context) -> Result<(Vec<SubscriberRow>, Vec<RelayRow>), Error> {
-    let (store, failed) = (&*context.service.store, || Error::database(UPDATING));
+    let store = &*context.service.store;
+    let failed = || Error::database(UPDATING);
     let mut connection = context.service.connection().await?;
     let rows = store
         .subscribers(&mut *connection)
@@ -208,7 +209,8 @@ async fn store_changes(
         return Ok(false);
     }
     let mut writing = context.service.write_connection().await?;
-    let (connection, store) = (writing.connection(), &*context.service.store);
+    let connection = writing.connection();
+    let store = &*context.service.store;
     let mut has_changed = !new.is_empty();
     for (group, event_types) in new {
         let recorded = store.record_subscriber(connection, group, event_types);

@@ -109,7 +109,8 @@ impl<DB: Backend<Connection: Sync>> Driver for TypedDriver<DB> {
     }
 
     fn with_names(&self, names: &Names) -> Arc<dyn Driver> {
-        let (pool, store) = (self.pool.clone(), DB::new_store(names));
+        let pool = self.pool.clone();
+        let store = DB::new_store(names);
         DB::erase_driver(Arc::new(Self { pool, store }))
     }
 

@@ -273,7 +273,8 @@ impl Store {
         has_begun: bool,
         wakes: bool,
     ) -> SqlResult<bool> {
-        let (key, query) = (job.id.to_string(), self.sql.cancel_finish.query());
+        let key = job.id.to_string();
+        let query = self.sql.cancel_finish.query();
         let query = query.bind(job.consumer).bind(job.id).bind(&key);
         let query = query.bind(job.event_type).bind(has_begun).bind(wakes);
         query.has_rows(connection).await

@@ -185,12 +185,15 @@ impl Store {
 /// A row of `flow_events.sql`.
 impl FromRow for FlowEvent {
     fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (position, shard) = (row.read()?, row.read_if_valid());
+        let position = row.read()?;
+        let shard = row.read_if_valid();
         let message_id = MessageId::from_uuid(row.read_if_valid().unwrap_or_default());
         let event_type = row.read_lossy()?.unwrap_or_default();
-        let (aggregate_type, aggregate_id) = (row.read_lossy()?, row.read_lossy()?);
+        let aggregate_type = row.read_lossy()?;
+        let aggregate_id = row.read_lossy()?;
         let aggregate = aggregate_type.as_deref().zip(aggregate_id.as_deref());
-        let (correlation_id, causation_id) = (row.read_lossy()?, row.read_lossy()?);
+        let correlation_id = row.read_lossy()?;
+        let causation_id = row.read_lossy()?;
         let (at, now, due_at): (i64, i64, Option<i64>) = row.read()?;
         let shard = shard.unwrap_or_else(|| shard_of(aggregate, message_id));
         Ok(Self {

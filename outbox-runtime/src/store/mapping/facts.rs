@@ -140,7 +140,8 @@ impl Facts {
         let above = child
             .filter(|child| child.owner > 0)
             .map(|child| self.parts[child.owner].id_rules.clone());
-        let (facts, field) = (&mut self.parts[part], child.map(|child| child.field));
+        let facts = &mut self.parts[part];
+        let field = child.map(|child| child.field);
         let rules = |columns| ColumnRule::of_columns::<DB>(columns, table, &facts.stored, field);
         facts.id_rules = [above.unwrap_or_default(), rules(&table.columns.ids)].concat();
         facts.rules = rules(&table.columns.written);
@@ -152,7 +153,8 @@ impl Facts {
     }
 
     fn examine_triggers(&mut self) {
-        let (version, root) = (&self.mapping.version, &self.mapping.root.name);
+        let version = &self.mapping.version;
+        let root = &self.mapping.root.name;
         let has_version = |trigger: &String| has_word(trigger, version);
         let has_own = self.parts[0].stored.triggers.iter().any(has_version);
         // A save changes the version, so a trigger with this condition does not run.
@@ -186,8 +188,10 @@ impl Facts {
     }
 
     fn find_keys<DB: Backend>(&mut self, part: usize) {
-        let (mapping, child) = (self.mapping, self.mapping.child(part));
-        let (owner, columns) = (&self.parts[child.owner].stored, &child.table.columns);
+        let mapping = self.mapping;
+        let child = self.mapping.child(part);
+        let owner = &self.parts[child.owner].stored;
+        let columns = &child.table.columns;
         let is_unique = |index: &StoredIndex| index.makes_unique::<DB>(&child.references);
         if child.owner > 0 && owner.indexes.is_some() && !owner.keys().any(is_unique) {
             self.problem.get_or_insert(MappingProblem::UnknownParent {
@@ -263,7 +267,8 @@ impl Facts {
 
     /// The parts below it must be done.
     fn find_unmapped_data<DB: Backend>(&mut self, part: usize) {
-        let (mapping, child) = (self.mapping, self.mapping.child(part));
+        let mapping = self.mapping;
+        let child = self.mapping.child(part);
         let below = mapping
             .fields_of(part)
             .find_map(|below| self.parts[below].unmapped_data.clone());

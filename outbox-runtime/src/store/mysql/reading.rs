@@ -25,11 +25,14 @@ pub(super) async fn read_log(
     store: &TypedStore<MySql>,
     request: &LogRequest<'_>,
 ) -> SqlResult<LogRead> {
-    let (most, largest) = (as_i64(request.bytes), as_i64(request.max_row_bytes));
+    let most = as_i64(request.bytes);
+    let largest = as_i64(request.max_row_bytes);
     let small = (most / as_i64(request.limit).max(1)).min(largest);
     let found = find(connection, store, request, small).await?;
     let mut rows = Vec::with_capacity(found.len());
-    let (mut large, mut bytes, mut total) = (Vec::new(), 0, 0);
+    let mut large = Vec::new();
+    let mut bytes = 0;
+    let mut total = 0;
     for row in found {
         let (id, shard, size): (i64, Option<i16>, Option<i64>) = decode(&row)?;
         bytes = size.filter(|&size| size <= largest).unwrap_or_default();
@@ -119,7 +122,8 @@ pub(super) async fn due_events(
         .bind(request.behind)
         .bind(request.most);
     let mut due: Vec<(DueColumns, i64)> = query.all(connection).await?;
-    let (mut total, largest) = (0, as_i64(request.max_row_bytes));
+    let mut total = 0;
+    let largest = as_i64(request.max_row_bytes);
     due.retain(|&(_, size)| {
         let bytes = if size <= largest { size } else { 0 };
         total += bytes;

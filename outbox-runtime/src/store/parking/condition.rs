@@ -102,7 +102,8 @@ impl JobCondition {
 
     /// The condition of the first job of its lane, or of a job that is not parked.
     fn of_first(job: &JobRow) -> Self {
-        let (lane, run) = (&job.lane, &job.run);
+        let lane = &job.lane;
+        let run = &job.run;
         // A long claim outlasts a crash.
         let is_confirmed = job.has_worker && (run.is_claim_recent || run.since.is_some());
         match job {

@@ -139,7 +139,8 @@ impl InsertShape {
         if names.is_empty() {
             return Insert { sql, rows: None };
         }
-        let (names, sources) = (names.join(", "), sources.join(", "));
+        let names = names.join(", ");
+        let sources = sources.join(", ");
         let rows = format!("unnest({sources}) WITH ORDINALITY AS e ({names}, place)");
         Insert {
             sql,

@@ -168,7 +168,8 @@ fn bind_inserts(
 
 /// Returns the number of arguments before those of the answer.
 fn bind_answer(arguments: &mut PgArguments, answer: AnswerRow) -> SqlResult<usize> {
-    let (first, request) = (arguments.len(), answer.request);
+    let first = arguments.len();
+    let request = answer.request;
     let bound = arguments
         .add(request.id)
         .and_then(|()| arguments.add(request.fingerprint))

@@ -40,8 +40,8 @@ impl Outcome {
             if let Some(settings) = isolated.and_then(|all| all.settings(Some(tenant.as_ref()?))) {
                 DB::set_local(&mut open, settings.name, settings.value.as_deref()).await?;
             }
-            let (store, lacks_tenant) =
-                (&outbox.inner.store, isolated.is_some() && tenant.is_none());
+            let store = &outbox.inner.store;
+            let lacks_tenant = isolated.is_some() && tenant.is_none();
             let mut dumps = dump_plain::<DB>(store, &mut open, &mappings, tenant.is_some()).await?;
             for mapping in &mappings {
                 dumps.extend(dump_mapped::<DB>(&mut open, mapping, lacks_tenant).await?);
@@ -93,7 +93,8 @@ impl Outcome {
 
     /// Lists what is compared, and what is not.
     pub(super) fn summary(&self, left_out: &LeftOut) -> String {
-        let (mut tables, mut left_out) = (BTreeSet::new(), left_out.clone());
+        let mut tables = BTreeSet::new();
+        let mut left_out = left_out.clone();
         for table in self.tables.keys() {
             tables.insert(&table.name);
             for id in table.ids.iter().filter(|_| table.has_sequence) {

@@ -64,18 +64,18 @@ impl<DB: Backend> Outbox<DB> {
         context: MessageContext,
         rule: Rule<'_>,
     ) -> Result<Section, Error> {
-        let (name, context) = (kind.name, self.complete(context)?);
+        let name = kind.name;
+        let context = self.complete(context)?;
         let table = kind.table().filter(|_| kind.own_load.is_none()).ok_or_else(|| {
             Error::InvalidArgument(format!(
                 "`check_aggregates` can't list {name}, because its persistence is custom; select its ids, and `get` each"
             ))
         })?;
         let isolation = self.inner.tenants.and_then(|one| one.isolation.as_ref());
-        let (mut scan, mut report) = (
-            Scan::<DB>::new(table),
-            Section::new(&self.subject(name, &context), "stored aggregates"),
-        );
-        let (columns, mut earlier) = (self.inner.store.named_columns(), None);
+        let mut scan = Scan::<DB>::new(table);
+        let mut report = Section::new(&self.subject(name, &context), "stored aggregates");
+        let columns = self.inner.store.named_columns();
+        let mut earlier = None;
         let mut next_log = Instant::now();
         while scan.size > 0 {
             let mut uow = UnitOfWork::new(self.clone(), Link::Idle, context.clone());
@@ -105,7 +105,8 @@ impl<DB: Backend> Outbox<DB> {
             let read = async { read.await.map_err(explain) };
             let page = self.inner.unless_lost(CHECKING, read).await?;
             uow.rollback().await?;
-            let (keys, mut causes) = (RefCell::new(KeyComparisons::new(table)), BTreeMap::new());
+            let keys = RefCell::new(KeyComparisons::new(table));
+            let mut causes = BTreeMap::new();
             for (index, _) in page.roots() {
                 let broken = |text| format!("the rule failed: {text}");
                 let check = || rule(&*page.inspect(kind, index, &keys, &columns)?).map_err(broken);

@@ -165,7 +165,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     }
 
     async fn select_ids(&mut self, statement: &mut IdStatement<DB>) -> Result<IdRows<DB>, Error> {
-        let (service, in_transaction) = (&self.outbox.inner, self.access.in_transaction());
+        let service = &self.outbox.inner;
+        let in_transaction = self.access.in_transaction();
         let connection = self.access.reader(&self.outbox).await?;
         let select = statement.run(connection, &service.id_queries, in_transaction);
         service.unless_lost(SELECTING, with_context(select)).await

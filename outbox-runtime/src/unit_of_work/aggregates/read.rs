@@ -96,7 +96,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ) -> Result<Vec<BoxedAggregate<DB>>, Error> {
         self.require_policies(kind).await?;
         self.step.begin()?;
-        let (table, was_exclusive) = (kind.table(), self.access.exclusive);
+        let table = kind.table();
+        let was_exclusive = self.access.exclusive;
         self.access.exclusive = was_exclusive.or((lock == RowLock::ForUpdate).then_some(LOCKS));
         let is_plain = matches!(
             (table, &wanted, lock),

@@ -90,7 +90,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         aggregate: &mut dyn AnyAggregate<DB>,
         change: Change,
     ) -> Result<(), Error> {
-        let (kind, aggregate_id) = (aggregate.kind(), aggregate.id().to_string());
+        let kind = aggregate.kind();
+        let aggregate_id = aggregate.id().to_string();
         let stored_id = aggregate.root().stored_id();
         if let Some(stored_id) = stored_id.filter(|id| *id != aggregate_id) {
             return Err(Error::IdChanged {
@@ -114,7 +115,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             .as_ref()
             .filter(|facts| facts.lacks_fingerprints(aggregate))
         {
-            let (ids, lock) = ([aggregate.id()], self.lock_for_newest());
+            let ids = [aggregate.id()];
+            let lock = self.lock_for_newest();
             if let Some(loaded) = Box::pin(self.load(kind, &ids, lock)).await?.first() {
                 facts.add_fingerprints::<DB>(aggregate.root_mut(), loaded.root());
             }
@@ -221,7 +223,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             .load(connection, &ids, lock)
             .await
             .map_err(Error::database("loading an aggregate"))?;
-        let (aggregate_type, aggregate_id) = (aggregate.kind().name, aggregate.id().to_string());
+        let aggregate_type = aggregate.kind().name;
+        let aggregate_id = aggregate.id().to_string();
         Ok(match found.is_empty() {
             true => Error::NotInserted {
                 aggregate_type,

@@ -59,7 +59,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             self.step.finish();
             return Ok(facts);
         }
-        let (outbox, is_joined) = (&self.outbox, self.is_joined);
+        let outbox = &self.outbox;
+        let is_joined = self.is_joined;
         let was_exclusive = self.access.exclusive;
         let mut temporary = Access::new(Link::Idle);
         let access = match self.access.link {

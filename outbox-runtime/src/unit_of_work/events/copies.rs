@@ -46,7 +46,8 @@ impl<DB: Backend> Stage<DB> {
     /// Copies of the events that are not written yet, the last one first. After a scheduled event, it is only that one,
     /// because scheduled events are written earlier than the others.
     pub(crate) fn last_events(&self) -> impl Iterator<Item = Message> {
-        let (batch, is_scheduled) = (&self.batch, self.is_last_scheduled);
+        let batch = &self.batch;
+        let is_scheduled = self.is_last_scheduled;
         let scheduled = batch.scheduled.last().filter(|_| is_scheduled);
         let others = batch.events.iter().rev().filter(move |_| !is_scheduled);
         let all = scheduled.map(|row| &row.event).into_iter().chain(others);

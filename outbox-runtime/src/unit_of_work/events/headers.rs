@@ -30,7 +30,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         name: impl Into<String>,
         value: impl Into<String>,
     ) -> Result<(), Error> {
-        let (name, value) = (name.into(), value.into());
+        let name = name.into();
+        let value = value.into();
         self.step.begin()?;
         if !is_reserved_header(&name) && self.context.headers.get(&name) != Some(&value) {
             check_header(&name, &value)?;

@@ -44,10 +44,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         self.step.tracker.changed(E::NAME);
         self.step.finish();
         self.begin_schedule_change().await?;
-        let (connection, service) = (
-            self.access.outbox_writer(&self.outbox).await?,
-            &self.outbox.inner,
-        );
+        let connection = self.access.outbox_writer(&self.outbox).await?;
+        let service = &self.outbox.inner;
         let now = service.store.current_time(connection).await;
         let now = now
             .map_err(Error::database(CHANGING))?

@@ -61,7 +61,8 @@ impl<DB: Backend> Outbox<DB> {
         request: RequestRow,
         deadline: Instant,
     ) -> Result<Option<RequestKey>, Error> {
-        let (store, operation) = (&self.inner.store, request.operation);
+        let store = &self.inner.store;
+        let operation = request.operation;
         let mut transaction = match DB::CAPABILITIES.has_single_writer {
             // The write lock is what a duplicate waits for.
             true => match timeout_at(deadline + GRACE, self.inner.begin_write()).await {

@@ -106,8 +106,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         after: AfterCommit,
         progress: &CommitProgress,
     ) -> Result<Option<WriteTransaction>, Error> {
-        let (outbox, start) = (self.outbox.clone(), Instant::now());
-        let (span, is_joined) = (self.stage.commit_span(), self.is_joined);
+        let outbox = self.outbox.clone();
+        let start = Instant::now();
+        let span = self.stage.commit_span();
+        let is_joined = self.is_joined;
         let lost = self.access.lost(&outbox);
         let result = tokio::select! {
             biased;

@@ -161,7 +161,8 @@ async fn start<DB: WorkerDb>(plan: &Plan) -> Result<(Outbox<DB>, RunningApp), Ap
         .batch_size(20)
         .backoff(backoff);
     let mut timers = fault::Timers::default();
-    let (mut consumer, mut batch) = (ConsumerOptions::new(), 8);
+    let mut consumer = ConsumerOptions::new();
+    let mut batch = 8;
     if plan.has_slow_consumer {
         timers.separate_after = Duration::from_millis(100);
         // The slow consumer then handles at most ten messages a second, so it falls behind even slow writers.

@@ -42,10 +42,12 @@ async fn filled_queue() -> (BrokerEnv<RabbitMq>, RabbitMqBroker) {
             durable: true,
             ..ExchangeDeclareOptions::default()
         };
-        let (kind, none) = (ExchangeKind::Topic, FieldTable::default);
+        let kind = ExchangeKind::Topic;
+        let none = FieldTable::default;
         let declared = channel.exchange_declare(name.as_str().into(), kind, options, none());
         declared.await.unwrap();
-        let (key, options) = ("0.Happened".into(), QueueBindOptions::default());
+        let key = "0.Happened".into();
+        let options = QueueBindOptions::default();
         let bound = channel.queue_bind(queue.as_str().into(), name.into(), key, options, none());
         bound.await.unwrap();
     }

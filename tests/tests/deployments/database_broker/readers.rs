@@ -32,7 +32,8 @@ async fn any_roles_share_the_work_and_copy_no_row<DB: SiteDb>(fixture: Fixture<D
     // No group has subscribed yet.
     site.commit(&process, 0, 0..20).await;
     drained(&site.operator[SHOP]).await;
-    let (first, second) = (site.on_database(0), site.on_database(0));
+    let first = site.on_database(0);
+    let second = site.on_database(0);
     let first = [
         start(first.worker(SHOP).without_relay()).await,
         start(first.worker(BILLING).without_relay()).await,
@@ -63,7 +64,8 @@ async fn a_stopped_reader_delays_nobody_and_keeps_its_events_until_it_is_forgott
     fixture: Fixture<DB>,
 ) {
     let mut site = Site::new(fixture).await;
-    let (process, operator) = (site.on_database(0), site.operator[SHOP].clone());
+    let process = site.on_database(0);
+    let operator = site.operator[SHOP].clone();
     let [shop, billing] = process.workers().await;
     eventually!(readers(&operator).await[0].is_running);
     assert!(!operator.forget_consumer("billing", note()).await.unwrap());

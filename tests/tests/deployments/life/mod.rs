@@ -62,7 +62,9 @@ async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64, o
         outbox: fixture.outbox.clone(),
         url: fixture.url.clone(),
     };
-    let (has_jobs, mut successor, mut old_process) = (brokers().is_none(), None, None);
+    let has_jobs = brokers().is_none();
+    let mut successor = None;
+    let mut old_process = None;
     let mut life = Life::new(
         Site::new(fixture).await,
         brokers,

@@ -208,7 +208,8 @@ impl<DB: TestDatabase> Services<DB> {
     }
 
     pub async fn step(&self, consumer: &str) -> Result<MoveReport, OperationError> {
-        let (shop, mailer) = (&self.shop.outbox, &self.mailer.outbox);
+        let shop = &self.shop.outbox;
+        let mailer = &self.mailer.outbox;
         shop.move_consumer(consumer, mailer, Mode::Apply(note()))
             .await
     }

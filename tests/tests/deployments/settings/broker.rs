@@ -25,7 +25,8 @@ const REMEDY: &str = "outbox incidents accept changed_broker --service shop";
 const OWNERS: &str = "SELECT count(DISTINCT owner) FROM outbox_shard";
 
 async fn confirm<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), OperationError> {
-    let (operations, kind) = (outbox.operations(), IncidentKind::ChangedBroker);
+    let operations = outbox.operations();
+    let kind = IncidentKind::ChangedBroker;
     operations
         .resolve_incident(kind, Resolution::Accept, Mode::Apply(note()))
         .await
@@ -36,7 +37,8 @@ async fn a_relay_without_the_broker_publishes_nothing_until_the_return_is_confir
     fixture: Fixture<DB>,
 ) {
     let site = Site::new(fixture).await;
-    let (shop, broker) = (&site.operator[SHOP], RecordingPublisher::new());
+    let shop = &site.operator[SHOP];
+    let broker = RecordingPublisher::new();
     let old = start(app(shop, &[])).await;
     let moved = start(app(shop, &[]).publisher(broker.clone())).await;
     let forgetful = start(app(shop, &[])).await;
@@ -155,7 +157,8 @@ async fn consumers_overtake_no_message_at_the_broker_and_miss_none_after_the_ret
 #[tokio::test]
 async fn parked_events_of_the_relay_prevent_the_return() {
     let site = Site::new(outbox_tests::sqlite().await).await;
-    let (shop, broker) = (&site.operator[SHOP], RecordingPublisher::new());
+    let shop = &site.operator[SHOP];
+    let broker = RecordingPublisher::new();
     broker.respond_with(|_| Err(PublishError::permanent("too large")));
     let moved = start(app(shop, &[]).publisher(broker)).await;
     book(shop, 0..1).await;

@@ -29,7 +29,8 @@ outbox_tests::behind_pooler!(a_running_job_stops_and_a_payment_does_not);
 async fn a_failing_job_ends_at_once_and_frees_its_aggregate<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let consumers = &["job.plain", "job.export"];
     let _worker = worker(&fixture, consumers, &jobs);
     for (of, step) in [("a", Step::Fail), ("b", Step::Lose), ("c", Step::Reject)] {
@@ -54,7 +55,8 @@ async fn a_failing_job_ends_at_once_and_frees_its_aggregate<DB: TestDatabase>(
 }
 
 async fn a_running_job_stops_and_a_payment_does_not<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let gate = jobs.gate.write().await;
     let job = enqueue(outbox, "job.export", ("a", 1), Step::Hang).await;
     let payment = job.to_string().replace("job.export", "job.payment");
@@ -75,7 +77,9 @@ async fn a_running_job_stops_and_a_payment_does_not<DB: TestDatabase>(fixture: F
 }
 
 async fn a_cancellation_outlasts_the_retention_of_keys<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (outbox, jobs, step) = (&fixture.outbox, Jobs::new(), Step::Succeed);
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
+    let step = Step::Succeed;
     let mut uow = outbox.begin(MessageContext::new()).await.unwrap();
     (uow.raise_after(Wanted { number: 1, step }, 2 * 366 * 24 * HOUR)).unwrap();
     let scheduled = uow.job_for("job.export").unwrap();
@@ -106,7 +110,8 @@ async fn a_cancellation_outlasts_the_retention_of_keys<DB: TestDatabase>(fixture
 async fn it_is_refused_beside_an_instance_that_might_run_the_job<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let job = enqueue(outbox, "job.export", ("a", 1), Step::Fail).await;
     let worker = worker(&fixture, &["job.export"], &jobs);
     eventually!(state(outbox, &job).await == JobState::Retrying);
@@ -132,7 +137,8 @@ async fn it_is_refused_beside_an_instance_that_might_run_the_job<DB: TestDatabas
 }
 
 async fn a_discard_stops_a_job_but_no_payment<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let gate = jobs.gate.write().await;
     let job = enqueue(outbox, "job.export", ("a", 1), Step::Hang).await;
     let next = enqueue(outbox, "job.export", ("a", 2), Step::Succeed).await;
@@ -172,7 +178,8 @@ async fn a_discard_stops_a_job_but_no_payment<DB: TestDatabase>(fixture: Fixture
 }
 
 async fn a_rollback_cancels_nothing<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let job = enqueue(outbox, "job.export", ("a", 1), Step::Succeed).await;
     let mut uow = outbox.begin(MessageContext::new()).await.unwrap();
     assert_eq!(uow.cancel_job(&job).await.unwrap(), Cancelled);
@@ -218,7 +225,8 @@ async fn an_interrupted_cancellation_commits_all_or_nothing<DB: TestDatabase>(
 async fn a_payment_can_be_cancelled_until_it_may_have_happened<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let _worker = worker(&fixture, &["job.payment"], &jobs);
     for (of, step, outcome) in [("a", Step::Fail, Cancelled), ("b", Step::Lose, TooLate)] {
         let job = enqueue(outbox, "job.payment", (of, 1), step).await;
@@ -231,7 +239,8 @@ async fn a_payment_can_be_cancelled_until_it_may_have_happened<DB: TestDatabase>
 async fn the_next_job_does_not_wait_for_the_claim_of_a_stopped_one<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let gate = jobs.gate.write().await;
     let job = enqueue(outbox, "job.export", ("a", 1), Step::Hang).await;
     let next = enqueue(outbox, "job.export", ("a", 2), Step::Succeed).await;
@@ -256,7 +265,8 @@ async fn it_is_refused_if_it_could_stop_another_job<DB: TestDatabase>(fixture: F
     ]) {
         let job = enqueue(&fixture.outbox, consumer, ("a", number), Step::Succeed).await;
         let error = try_cancel(&fixture.outbox, &job).await.unwrap_err();
-        let (is_refused, text) = (matches!(error, Error::CancelRefused(_)), error.to_string());
+        let is_refused = matches!(error, Error::CancelRefused(_));
+        let text = error.to_string();
         assert!(is_refused && text.contains(remedy) && text.contains(consumer));
         assert_eq!(state(&fixture.outbox, &job).await, JobState::Waiting);
     }
@@ -265,7 +275,8 @@ async fn it_is_refused_if_it_could_stop_another_job<DB: TestDatabase>(fixture: F
 async fn a_cancelled_job_leaves_the_queue_of_its_rate_limit<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let first = enqueue(outbox, "job.limited", ("a", 1), Step::Succeed).await;
     let _worker = worker(&fixture, &["job.limited"], &jobs);
     eventually!(state(outbox, &first).await == JobState::Done);
@@ -311,7 +322,8 @@ mod in_own_transactions {
     async fn a_failure_beside_a_cancellation_blocks_no_aggregate<DB: TestDatabase>(
         fixture: Fixture<DB>,
     ) {
-        let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+        let outbox = &fixture.outbox;
+        let jobs = Jobs::new();
         let _worker = worker(&fixture, &["job.plain"], &jobs);
         let waiting = match DB::NAME {
             "MySQL" => {
@@ -376,7 +388,8 @@ mod in_own_transactions {
     async fn a_running_handler_is_too_late_and_the_transaction_continues<DB: TestDatabase>(
         fixture: Fixture<DB>,
     ) {
-        let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+        let outbox = &fixture.outbox;
+        let jobs = Jobs::new();
         let gate = jobs.gate.write().await;
         let job = enqueue(outbox, "job.plain", ("a", 1), Step::Hang).await;
         let next = enqueue(outbox, "job.plain", ("a", 2), Step::Succeed).await;
@@ -438,7 +451,8 @@ mod in_own_transactions {
 
     /// The worker does not see the key, and must not send the request.
     async fn a_worker_waits_for_an_open_cancellation<DB: TestDatabase>(fixture: Fixture<DB>) {
-        let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+        let outbox = &fixture.outbox;
+        let jobs = Jobs::new();
         let job = enqueue(outbox, "job.payment", ("a", 1), Step::Succeed).await;
         let next = enqueue(outbox, "job.payment", ("a", 2), Step::Succeed).await;
         let mut transaction = fixture.pool.begin().await.unwrap();
@@ -462,7 +476,8 @@ mod in_own_transactions {
     }
 
     async fn an_open_cancellation_delays_no_other_claim<DB: TestDatabase>(fixture: Fixture<DB>) {
-        let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+        let outbox = &fixture.outbox;
+        let jobs = Jobs::new();
         let _gate = jobs.gate.write().await;
         let job = enqueue(outbox, "job.export", ("a", 1), Step::Hang).await;
         enqueue(outbox, "job.export", ("b", 2), Step::Hang).await;

@@ -66,7 +66,8 @@ async fn redeliver<DB: TestDatabase>(fixture: &Fixture<DB>, events: i64, headers
 }
 
 async fn a_discarded_message_is_skipped_in_each_way<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let consumers = &["job.light", "job.payment"];
     let first = worker(&fixture, consumers, &jobs);
     for of in ["0", "1", "2"] {
@@ -76,7 +77,8 @@ async fn a_discarded_message_is_skipped_in_each_way<DB: TestDatabase>(fixture: F
     assert_eq!(discard(outbox, ParkedFilter::new()).await, 6);
     stop(&fixture, first).await;
 
-    let (shared, mut handled) = (options().timers(always_sharing(Timers::STOPPED)), 0);
+    let shared = options().timers(always_sharing(Timers::STOPPED));
+    let mut handled = 0;
     for (options, is_paused) in [
         (options(), false),
         (shared, false),
@@ -86,7 +88,8 @@ async fn a_discarded_message_is_skipped_in_each_way<DB: TestDatabase>(fixture: F
         let mut uow = outbox.begin(MessageContext::new()).await.unwrap();
         for of in 3..24 {
             handled += 1;
-            let (number, step) = (REJECTED + handled, Step::Succeed);
+            let number = REJECTED + handled;
+            let step = Step::Succeed;
             (uow.raise_for("Row", of, number, Wanted { number, step })).unwrap();
         }
         uow.commit().await.unwrap();
@@ -124,7 +127,8 @@ async fn a_discarded_message_is_skipped_in_each_way<DB: TestDatabase>(fixture: F
 async fn a_discard_concerns_only_its_message_and_its_consumer<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let first = worker(&fixture, &["job.keyed"], &jobs);
     enqueue(outbox, "job.keyed", ("a", 1), Step::Reject).await;
     fixture.wait_for(DEAD, 1).await;
@@ -144,7 +148,8 @@ async fn a_discard_concerns_only_its_message_and_its_consumer<DB: TestDatabase>(
 }
 
 async fn a_discarded_copy_is_skipped_and_another_copy_runs<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let copy = |run| {
         format!(
             r#"{{"republishedfor":"job.plain","republishedgroup":"test","republishrun":"{run}","repeatedeffects":"allowed"}}"#
@@ -169,7 +174,8 @@ async fn a_discarded_copy_is_skipped_and_another_copy_runs<DB: TestDatabase>(fix
 }
 
 async fn a_discard_lasts_as_long_as_a_key<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let _worker = worker(&fixture, &["job.finishing"], &jobs);
     let job = enqueue(outbox, "job.finishing", ("a", 1), Step::Reject).await;
     eventually!(state(outbox, &job).await == JobState::Failed);
@@ -190,7 +196,8 @@ async fn a_discard_lasts_as_long_as_a_key<DB: TestDatabase>(fixture: Fixture<DB>
 }
 
 async fn a_discard_outlasts_its_payload_and_its_errors<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let _worker = worker(&fixture, &["job.export"], &jobs);
     let job = enqueue(outbox, "job.export", ("a", 1), Step::Reject).await;
     fixture.wait_for(DEAD, 1).await;
@@ -214,7 +221,8 @@ async fn a_discard_outlasts_its_payload_and_its_errors<DB: TestDatabase>(fixture
 }
 
 async fn a_cancellation_outlasts_a_change_of_the_key<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let job = enqueue(outbox, "job.plain", ("a", 1), Step::Succeed).await;
     assert_eq!(cancel(outbox, &job).await, CancelOutcome::Cancelled);
     // `job.keyed` stands for the next release of that consumer.
@@ -227,7 +235,9 @@ async fn a_cancellation_outlasts_a_change_of_the_key<DB: TestDatabase>(fixture: 
 }
 
 async fn a_cancellation_overtakes_no_job_of_a_new_handler<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (outbox, jobs, mut all) = (&fixture.outbox, Jobs::new(), Vec::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
+    let mut all = Vec::new();
     register(&fixture, &["job.keyed"]).await;
     fixture.expire("inbox_consumer", "registered_at").await;
     (outbox.announce_handlers(|name| name == "job.plain").await).unwrap();
@@ -243,7 +253,8 @@ async fn a_cancellation_overtakes_no_job_of_a_new_handler<DB: TestDatabase>(fixt
 async fn the_job_of_an_absent_consumer_is_unknown_and_not_cancelled<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let is_refused = async |job| {
         let error = try_cancel(outbox, job).await.unwrap_err();
         assert!(matches!(error, Error::CancelRefused(_)), "{error}");

@@ -179,7 +179,8 @@ fn worker_with<DB: TestDatabase>(
     jobs: &Arc<Jobs>,
     options: ConsumerOptions,
 ) -> RunningConsumer<DB> {
-    let (mut states, outbox) = (States::default(), &fixture.outbox);
+    let mut states = States::default();
+    let outbox = &fixture.outbox;
     states.insert(Arc::clone(jobs));
     let consumer = Consumer::new(outbox.clone(), DatabaseBroker::new(outbox))
         .select_consumers(|name| consumers.contains(&name))
@@ -224,7 +225,9 @@ on_each_database!(
 async fn a_cancelled_job_has_no_effect_and_its_aggregate_continues<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let (outbox, jobs, mut all) = (&fixture.outbox, Jobs::new(), Vec::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
+    let mut all = Vec::new();
     let consumers = &["job.plain", "job.export", "job.payment"];
     for (number, consumer) in (1..).zip(consumers) {
         let job = enqueue(outbox, consumer, ("a", number), Step::Succeed).await;

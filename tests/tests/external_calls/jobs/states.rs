@@ -21,10 +21,13 @@ outbox_tests::behind_pooler!(a_job_shows_each_state_with_its_attempts_and_its_er
 async fn a_job_shows_each_state_with_its_attempts_and_its_error<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let (outbox, jobs, consumer) = (&fixture.outbox, Jobs::new(), "job.finishing");
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
+    let consumer = "job.finishing";
     let gate = jobs.gate.write().await;
     let mut uow = outbox.begin(MessageContext::new()).await.unwrap();
-    let (number, step) = (0, Step::Succeed);
+    let number = 0;
+    let step = Step::Succeed;
     uow.raise_after(Wanted { number, step }, HOUR).unwrap();
     let mut all = vec![uow.job_for(consumer).unwrap()];
     uow.commit().await.unwrap();
@@ -71,7 +74,8 @@ async fn a_job_shows_each_state_with_its_attempts_and_its_error<DB: TestDatabase
 }
 
 async fn a_duplicate_has_the_state_of_the_owner_of_its_key<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let _worker = worker(&fixture, &["job.keyed"], &jobs);
     let first = enqueue(outbox, "job.keyed", ("a", 1), Step::Succeed).await;
     eventually!(state(outbox, &first).await == JobState::Done);
@@ -86,7 +90,8 @@ async fn a_duplicate_has_the_state_of_the_owner_of_its_key<DB: TestDatabase>(fix
 }
 
 async fn after_retention_a_job_is_unknown<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let old = enqueue(outbox, "job.export", ("a", 1), Step::Succeed).await;
     let worker = worker(&fixture, &["job.export"], &jobs);
     eventually!(state(outbox, &old).await == JobState::Done);
@@ -109,7 +114,8 @@ async fn after_retention_a_job_is_unknown<DB: TestDatabase>(fixture: Fixture<DB>
 async fn a_handle_is_that_of_the_last_event_for_its_consumer<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let (outbox, step) = (&fixture.outbox, Step::Succeed);
+    let outbox = &fixture.outbox;
+    let step = Step::Succeed;
     let mut uow = outbox.begin(MessageContext::new()).await.unwrap();
     let error = |result: Result<JobHandle>| result.unwrap_err().to_string();
     assert!(error(uow.job_for("job.plain")).contains("directly after raising"));
@@ -136,7 +142,8 @@ async fn a_handle_is_that_of_the_last_event_for_its_consumer<DB: TestDatabase>(
 }
 
 async fn a_consumer_keeps_its_jobs_when_it_is_renamed<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+    let outbox = &fixture.outbox;
+    let jobs = Jobs::new();
     let new = enqueue(outbox, "job.renamed", ("a", 1), Step::Succeed).await;
     let old = enqueue(outbox, "job.renamed", ("a", 2), Step::Succeed).await;
     let old = old.to_string().replace("job.renamed", "job.former");
@@ -164,12 +171,14 @@ fn a_stored_handle_stays_readable() {
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn a_page_needs_as_many_round_trips_as_one_job_on_postgres() {
-    let (fixture, mut all) = (postgres().await, Vec::new());
+    let fixture = postgres().await;
+    let mut all = Vec::new();
     for number in 1..=50 {
         all.push(enqueue(&fixture.outbox, "job.export", ("a", number), Step::Succeed).await);
     }
     let trips = RoundTrips::count(&fixture).await;
-    let (outbox, mut counts) = (Outbox::new("test", trips.pool.clone()), Vec::new());
+    let outbox = Outbox::new("test", trips.pool.clone());
+    let mut counts = Vec::new();
     for jobs in [1, 1, 50] {
         assert_eq!(outbox.job_statuses(&all[..jobs]).await.unwrap().len(), jobs);
         // The pool pings a connection before it takes it back.
@@ -188,7 +197,8 @@ mod slow {
     );
 
     async fn a_long_handler_shows_as_running<DB: TestDatabase>(fixture: Fixture<DB>) {
-        let (outbox, jobs) = (&fixture.outbox, Jobs::new());
+        let outbox = &fixture.outbox;
+        let jobs = Jobs::new();
         let gate = jobs.gate.write().await;
         let job = enqueue(outbox, "job.plain", ("a", 1), Step::Hang).await;
         let _worker = worker(&fixture, &["job.plain"], &jobs);

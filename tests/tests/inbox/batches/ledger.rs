@@ -193,7 +193,8 @@ async fn add<DB: Stores<Sum>>(
     let aggregate = event.metadata.aggregate.clone().unwrap();
     let lane = aggregate.aggregate_id;
     let id = AccountId::from(format!("{consumer}:{lane}"));
-    let (found, known) = (aggregate.sequence, uow.find::<Sum>(&id).await?);
+    let found = aggregate.sequence;
+    let known = uow.find::<Sum>(&id).await?;
     let last = known.as_ref().map_or(0, |sum| sum.last_sequence);
     if found != last + 1 {
         let out_of_order = SumError::Order { last, found };

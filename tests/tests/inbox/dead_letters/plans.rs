@@ -17,7 +17,8 @@ on_each_database!(
 );
 
 async fn outcomes(mut run: Run) -> (Vec<Outcome>, Totals) {
-    let (mut outcomes, mut totals) = (Vec::new(), Totals::default());
+    let mut outcomes = Vec::new();
+    let mut totals = Totals::default();
     while let Some(chunk) = run.next_chunk().await.unwrap() {
         outcomes.extend(chunk.outcomes);
         totals = chunk.so_far;
@@ -176,7 +177,8 @@ async fn check_effect<DB: TestDatabase>(
         })
         .collect()
     };
-    let (was, is) = (parked(before), parked(&after));
+    let was = parked(before);
+    let is = parked(&after);
     for (id, row) in &was {
         match (done.contains(id), action, is.get(id)) {
             (true, OperatorAction::Discard, None) => {

@@ -153,7 +153,8 @@ async fn pages_follow_each_other_while_messages_are_added_and_removed<DB: TestDa
     let dead_letters = fixture.outbox.dead_letters();
     let filter = ParkedFilter::new();
     for size in [1, 3, 20, 39, 40, 41] {
-        let (mut all, mut after) = (Vec::new(), None);
+        let mut all = Vec::new();
+        let mut after = None;
         loop {
             let page = dead_letters.list(&filter, after, size).await.unwrap();
             assert!(page.messages.len() <= size as usize);

@@ -107,7 +107,8 @@ async fn only_discarded_messages_are_removed_by_age_and_floor<DB: TestDatabase>(
 async fn a_discarded_message_loses_its_payload_and_errors_with_its_event<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    let (outbox, day) = (&fixture.outbox, Duration::from_hours(24));
+    let outbox = &fixture.outbox;
+    let day = Duration::from_hours(24);
     let rows = (1..=12).map(|number| Parked {
         age: if number == 1 { day } else { 31 * day },
         attempts: 2,

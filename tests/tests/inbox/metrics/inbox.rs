@@ -40,7 +40,8 @@ async fn gauge<DB: Backend>(_: Envelope<Measured>, _: &mut UnitOfWork<'_, DB>) -
 
 pub async fn skipped_messages<DB: TestDatabase>(fixture: Fixture<DB>) {
     let recording = Recording::start();
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(&fixture, &subscriber, &script, &["gauge"]));
     for (sequence, hours) in [(3, 2), (4, 0), (1, 4), (2, 3)] {
         let mut message = message(&Measured, "meter-1", sequence);
@@ -59,8 +60,11 @@ pub async fn skipped_messages<DB: TestDatabase>(fixture: Fixture<DB>) {
 }
 
 async fn a_paused_consumer<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (recording, outbox, apply) = (Recording::start(), &fixture.outbox, crate::pauses::apply);
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let recording = Recording::start();
+    let outbox = &fixture.outbox;
+    let apply = crate::pauses::apply;
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let _running = Running::start(consumer(&fixture, &subscriber, &script, &["gauge"]));
     let paused = || recording.figures().gauge("inbox_paused", "consumer=gauge");
     eventually!(paused() == Some(0.0));
@@ -71,7 +75,8 @@ async fn a_paused_consumer<DB: TestDatabase>(fixture: Fixture<DB>) {
 pub async fn handled_messages<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT, BONUS]));
     for sequence in 1..=20 {
         let message = message(&paid("a", 1), "order-1", sequence);
@@ -129,7 +134,8 @@ pub async fn handler_loops<DB: TestDatabase>(fixture: Fixture<DB>) {
 pub async fn running_handlers<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let gate = Arc::new(Semaphore::new(0));
     script.set(CREDIT, [Behaviour::WaitFor(Arc::clone(&gate))]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
@@ -147,7 +153,8 @@ pub async fn handled_batches<DB: TestDatabase + Stores<Account>>(fixture: Fixtur
     let recording = Recording::start();
     let ids: Vec<_> = (0..20).map(|n| format!("account-{n}")).collect();
     open_accounts(&fixture, &ids.iter().map(|id| &**id).collect::<Vec<_>>()).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     // The first ten succeed, and one of the others fails once: in the batch.
     let mut behaviours = vec![Behaviour::Succeed; 15];
     behaviours.push(Behaviour::Fail(FailureKind::Transient));
@@ -195,7 +202,8 @@ pub async fn handled_batches<DB: TestDatabase + Stores<Account>>(fixture: Fixtur
 pub async fn failed_messages<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     open_accounts(&fixture, &["a", "b"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let transient = Behaviour::Fail(FailureKind::Transient);
     script.set(CREDIT, [transient.clone(), Behaviour::Panic, transient]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
@@ -236,7 +244,8 @@ pub async fn failed_messages<DB: TestDatabase + Stores<Account>>(fixture: Fixtur
 pub async fn events_without_a_handler<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let parking = options().on_unhandled(OnUnhandled::Park);
     let consumer = consumer(&fixture, &subscriber, &script, &[CREDIT]).with_options(parking);
     let running = Running::start(consumer);
@@ -274,7 +283,8 @@ pub async fn messages_that_the_broker_removed<DB: TestDatabase + Stores<Account>
     fixture: Fixture<DB>,
 ) {
     let recording = Recording::start();
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     for (topic, partition) in [("events", 1), ("events", 2), ("billing", 1)] {
         subscriber.report_gap(Gap {
             topic: topic.to_owned(),
@@ -318,7 +328,8 @@ async fn notified<DB: Backend>(
 
 pub async fn external_calls<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
     let recording = Recording::start();
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(&fixture, &subscriber, &script, &["notify"]));
     for (sequence, is_lost) in [(1, false), (2, true)] {
         acknowledged(
@@ -375,7 +386,8 @@ impl Trial {
 
 pub async fn sagas<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
     let recording = Recording::start();
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let options = options().poll_interval(std::time::Duration::from_millis(50));
     let running =
         Running::start(consumer(&fixture, &subscriber, &script, &["trial"]).with_options(options));
@@ -389,7 +401,8 @@ pub async fn sagas<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
         .wait_for(|health| health.to_string().contains("2 overdue"))
         .await;
     running.stop().await.unwrap();
-    let (figures, ended) = (recording.figures(), "saga=trial,status=completed");
+    let figures = recording.figures();
+    let ended = "saga=trial,status=completed";
     assert_eq!(figures.gauge("saga_running", "saga=trial"), Some(2.0));
     assert_eq!(figures.gauge("saga_overdue", "saga=trial"), Some(2.0));
     assert_eq!(figures.count("saga_ended_total", ended), 1);

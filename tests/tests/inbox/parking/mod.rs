@@ -87,7 +87,8 @@ where
     let accounts: Vec<String> = (0..50).map(|n| format!("a{n}")).collect();
     let ids: Vec<&str> = accounts.iter().map(String::as_str).collect();
     open_accounts(&fixture, &ids).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     let mut answers = Vec::new();
     for sequence in 1..=20 {
@@ -122,7 +123,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     acknowledged(&subscriber, &message(&paid(MISSING, 1), "order-1", 1)).await;
     for sequence in 2..=5 {
@@ -160,7 +162,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     acknowledged(&subscriber, &message(&paid(MISSING, 1), "order-1", 1)).await;
     acknowledged(&subscriber, &message(&paid("a", 1), "order-1", 2)).await;
@@ -178,7 +181,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let consumer = consumer(&fixture, &subscriber, &script, &[CREDIT])
         .with_options(options().retry(RetryPolicy::new().max_attempts(2)));
     let running = Running::start(consumer);
@@ -221,7 +225,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let message = message(&paid("a", 4_711_081_547_110), "order-1", 1);
     let said = format!(
         "no\r\n room\u{1b}[31m for {} at https://me:s3cret@bank/x",
@@ -249,7 +254,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let policy = RetryPolicy::new().max_attempts(2).on_dead(OnDead::Continue);
     let consumer = consumer(&fixture, &subscriber, &script, &[CREDIT])
         .with_options(options().retry_of(CREDIT, policy));
@@ -272,7 +278,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     script.set(BONUS, [Behaviour::Fail(FailureKind::Permanent)]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT, BONUS]));
     for sequence in 1..=3 {
@@ -349,7 +356,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let dying = consumer(&fixture, &subscriber, &script, &[CREDIT]).with_options(manual_retries());
     let message = message(&paid(MISSING, 1), "order-1", 1);
     let _unheard = subscriber.deliver(&message);
@@ -390,7 +398,8 @@ where
     fixture
         .run_sql("ALTER TABLE outbox_parked_attempt RENAME TO hidden")
         .await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     let mut answer = subscriber.deliver(&message(&paid(MISSING, 1), "order-1", 1));
     eventually!(running.consumer.counts().failed_attempts >= 3);
@@ -421,7 +430,8 @@ async fn a_message_without_a_key_is_dead_and_keeps_its_bytes<DB>(fixture: Fixtur
 where
     DB: TestDatabase + Stores<Account>,
 {
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let running = Running::start(consumer(&fixture, &subscriber, &script, &["ledger.keyed"]));
     let mut broken = message(&paid("a", 1), "order-1", 1);
     broken.payload = "{ \"account\" :  'no JSON'".to_owned();
@@ -443,7 +453,8 @@ where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let mut unknown = message(&paid("a", 100), "order-1", 1);
     unknown.metadata.event_type = "money.burnt".to_owned();
     let park = || options().on_unhandled(OnUnhandled::Park);
@@ -475,7 +486,8 @@ async fn a_message_that_succeeds_costs_no_round_trip_for_parking() {
     let fixture = outbox_tests::postgres().await;
     open_accounts(&fixture, &["a"]).await;
     let trips = outbox_tests::RoundTrips::count(&fixture).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let subscriber = MockSubscriber::new();
+    let script = Script::default();
     let mut states = outbox_runtime::inbox::States::default();
     states.insert(script.clone());
     let outbox = Outbox::builder("test", trips.pool.clone())

@@ -89,7 +89,8 @@ async fn publish<DB: TestDatabase>(fixture: &Fixture<DB>, events: usize) -> Reco
 async fn a_restore_under_a_running_relay_skips_nothing<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
     let relay = RunningRelay::start(&fixture.outbox, &publisher);
-    let (mut published, mut last_id) = (0, 0);
+    let mut published = 0;
+    let mut last_id = 0;
     // Fewer new events than lost ones, as many, and more.
     for new in [5, 20, 40] {
         fixture.run_sql(BACK_UP_SHARDS).await;

@@ -108,8 +108,9 @@ impl Services {
         (check.stored, check.has_older) = read_table(Table::Stored, newest).await?;
         (check.parked, _) = read_table(Table::Parked, u64::MAX).await?;
         for ((table, problem), (count, id, reason)) in &scan.problems {
-            let (event_type, version, table) =
-                (&problem.event_type, problem.version, table.as_str());
+            let event_type = &problem.event_type;
+            let version = problem.version;
+            let table = table.as_str();
             let text =
                 format!("{count} {table} {event_type} v{version}, such as id {id}: {reason}");
             let (code, remedy) = problem.code_and_remedy();

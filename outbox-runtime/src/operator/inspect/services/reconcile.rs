@@ -104,7 +104,9 @@ impl Services {
         before: Option<OffsetDateTime>,
         mut progress: impl FnMut(u64, u64) + Send,
     ) -> Result<Reconciliation, OperationError> {
-        let (mut ranges, mut searched, mut total) = (Vec::new(), 0, 0);
+        let mut ranges = Vec::new();
+        let mut searched = 0;
+        let mut total = 0;
         for producer in &self.databases {
             let range = read!(producer, ids_in_range(since, before));
             let (first, last) = range.await?;

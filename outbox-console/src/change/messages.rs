@@ -192,7 +192,7 @@ impl ChangeMessages {
             or_dash(message.map(|it| count(it.behind))),
             match outcome.refusal {
                 Some(refusal) => html! { strong { "refused: " } (refusal) },
-                None if message.is_some_and(|it| it.condition == Some(JobCondition::Running))
+                None if message.is_some_and(|it| it.condition == JobCondition::Running)
                     && self.is_final() =>
                 {
                     html! { strong { "would be stopped and discarded" } }

@@ -18,7 +18,7 @@ use tokio::io::{AsyncBufReadExt, BufReader};
 
 use crate::command::{CONFIRMED, command, outbox};
 use crate::console::get;
-use crate::rows::{ago, uuid};
+use crate::rows::{ago, numbers, uuid};
 
 on_each_database!(
     #[ci(all)]
@@ -277,6 +277,20 @@ async fn all_six_readers_agree_on_each_condition<DB: TestDatabase>(fixture: Fixt
     readers.expect(&queued, NoWorker).await;
     fixture.add_lease("consumer", HOUR).await;
     readers.expect(&queued, TriedNext).await;
+    let age = format!(
+        "UPDATE outbox_parked_lane SET next_attempt_at = {} WHERE attempts = 0",
+        ago::<DB>("120")
+    );
+    fixture.run_sql(&age).await;
+    readers.expect(&queued, NoWorker).await;
+    let work_off = format!(
+        "INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type)
+         SELECT 'six.export', n, {}, 'SixExport' FROM {}",
+        uuid::<DB>("00000000-0000-4000-8000-999999999999"),
+        numbers::<DB>(100)
+    );
+    fixture.run_sql(&work_off).await;
+    readers.expect(&queued, WaitsForSlot).await;
 }
 
 async fn an_interrupted_call_without_a_parked_message_needs_no_operator<DB: TestDatabase>(

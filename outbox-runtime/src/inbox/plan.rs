@@ -1,7 +1,8 @@
 //! Chooses the way of a message for one handler. It has no I/O, and no other code chooses a way.
 //!
 //! [`Way::Alone`] always works: the message has its own transaction, and is parked before an external call. The other ways
-//! are shortcuts, which save commits or rows. To keep a message from all of them, add a line to [`needs_care`].
+//! are shortcuts, which save commits or rows. To keep a message from all of them, add a line to [`needs_care`]. Steps
+//! without a handler, such as parking or claiming a call, can still share a commit with those of other messages.
 //!
 //! A message is planned again whenever its facts can have changed: after a wait, after a failure, and with the answer to its
 //! call. `attempt/facts.rs` collects the facts. Afterwards, `admission/` decides whether the consumer can run now.

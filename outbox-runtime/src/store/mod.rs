@@ -89,7 +89,7 @@ pub(crate) use inspect::event_lookup::{EventConditions, EventLookup, EventSource
 pub(crate) use inspect::flow::{FlowEvent, Receipt, Subscription};
 pub(crate) use inspect::republish::{EventCriteria, EventRequest, EventsToCopy, FoundEvent};
 pub(crate) use inspect::status::FindingRow;
-pub(crate) use inspect::status::{InstanceRow, RateRow, created_objects};
+pub(crate) use inspect::status::{InstanceRow, Rates, created_objects};
 pub(crate) use inspect::waiting::{HeaderRows, SAGA_PLACE, Sample};
 pub(crate) use log::ahead::{Ahead, Cohort, MAX_COUNTED_EVENTS, PartitionPositions, UnreadEvents};
 #[cfg(any(feature = "sqlx-sqlite", feature = "sqlx-postgres"))]

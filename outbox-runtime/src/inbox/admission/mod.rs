@@ -56,8 +56,8 @@ pub(crate) struct Ticket<'a> {
     permit: Option<Permit>,
 }
 
-/// A ticket that has its crash guard. Only [`Ticket::start`] creates it, and each call of a handler or a request needs it.
-/// So no way can run the user's code beside a suspect, or without counting its crash.
+/// A ticket that has its crash guard. Each call of a handler or a request needs it, so no way can run them beside a
+/// suspect, or without counting their crash. A key is computed without it.
 pub(crate) struct Running<'t, 'a>(&'t mut Ticket<'a>);
 
 impl<'a> Deref for Running<'_, 'a> {

@@ -5,10 +5,7 @@ use serde::Serialize;
 
 use super::delays::Absence;
 use super::{ConsumerBacklog, JobQueue, Pause};
-use crate::store::{ConsumerList, JobCondition, ParkedSummary, RateRow, RegisteredHandler};
-
-/// At this number of messages a second, due messages are a backlog that shows as the delay. They don't lack an instance.
-const WORKING_RATE: f64 = 1.0;
+use crate::store::{ConsumerList, JobCondition, ParkedSummary, Rates, RegisteredHandler};
 
 /// A consumer in the [`Status`](super::Status).
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -128,7 +125,7 @@ impl HandlerState {
 pub(super) fn consumers(
     list: &ConsumerList,
     parked: &[ParkedSummary],
-    rates: &[RateRow],
+    rates: &Rates,
     pauses: &BTreeMap<&str, Pause>,
 ) -> Vec<ConsumerStatus> {
     let mut names: BTreeSet<_> = list.handlers.iter().map(|one| &one.key.consumer).collect();
@@ -140,22 +137,21 @@ pub(super) fn consumers(
             .iter()
             .find(|one| one.consumer.as_ref() == Some(name));
         let mut parked = parked_of(Some(name), parked);
-        let per_second = rate_of(Some(name), rates);
+        let rate = rates.of(Some(name));
         if paused.is_some() {
             parked.stalled = 0;
-        } else if per_second >= WORKING_RATE {
+        } else if rate.is_working() {
             parked.stalled = summary.map_or(0, |one| one.unread.min(one.parked));
         }
-        let rate = rates.iter().find(|one| one.0.as_ref() == Some(name));
         ConsumerStatus {
             name: list.names.shown(name).to_owned(),
             stored_name: (list.names.shown(name) != name).then(|| name.clone()),
             paused,
-            per_second,
+            per_second: rate.per_second,
             delay: Duration::ZERO,
             backlog: None,
             job_queue: None,
-            seconds_each: rate.map(|&(_, handled, _, ms)| ms as f64 / 1000.0 / handled as f64),
+            seconds_each: rate.seconds_each,
             delay_at_broker: Duration::ZERO,
             absence: None,
             parked,
@@ -166,14 +162,6 @@ pub(super) fn consumers(
     let mut consumers: Vec<_> = names.into_iter().map(consumer).collect();
     consumers.sort_by(|one, other| one.name.cmp(&other.name));
     consumers
-}
-
-/// `consumer` is `None` for the relay.
-pub(super) fn rate_of(consumer: Option<&str>, rates: &[RateRow]) -> f64 {
-    let own = rates.iter().find(|(name, ..)| name.as_deref() == consumer);
-    own.map_or(0.0, |&(_, messages, millis, _)| {
-        messages as f64 * 1000.0 / millis.max(1) as f64
-    })
 }
 
 /// `consumer` is `None` for the relay.

@@ -5,7 +5,7 @@ use serde::Serialize;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::consumers::{ConsumerStatus, HandlerState, ParkedCounts, consumers, parked_of, rate_of};
+use super::consumers::{ConsumerStatus, HandlerState, ParkedCounts, consumers, parked_of};
 use super::{Pause, RateQueue, ReaderStatus, RunningMessage, SubscriberStatus};
 use crate::broker::Subscription;
 use crate::health::HealthReason;
@@ -263,7 +263,7 @@ impl Service {
                     false => backlog.pending,
                 },
                 oldest_age: backlog.oldest.map(|oldest| oldest.age),
-                per_second: rate_of(None, &rates),
+                per_second: rates.of(None).per_second,
                 parked: parked_of(None, &parked),
             },
             instances: instances.into_iter().map(instance).collect(),

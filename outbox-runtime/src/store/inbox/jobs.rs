@@ -94,8 +94,18 @@ impl Store {
             ("parked", Value::integers(parked)),
         ]);
         let mut rows: Vec<JobRow> = query.bind(given).all(connection).await?;
+        // No instance reports a short handler, so only the results show that a consumer works off a backlog.
+        let rates = match rows
+            .iter()
+            .any(|row| row.lane.is_overdue && !row.lane.is_dead)
+        {
+            true => unless_denied(self.rates(connection).await)?,
+            false => Default::default(),
+        };
         for (row, job) in rows.iter_mut().zip(jobs) {
             row.is_paused = list.pause_of(job.consumer).is_some();
+            row.is_consumer_busy |=
+                row.lane.is_overdue && rates.of(Some(job.consumer)).is_working();
         }
         Ok(rows)
     }

@@ -35,8 +35,35 @@ impl FromRow for InstanceRow {
 
 /// A shard, its position and its owner.
 pub(crate) type ShardRow = (i16, i64, Option<Uuid>);
-/// A consumer or `None` for the relay, a number of messages, and the milliseconds in which they were finished.
-pub(crate) type RateRow = (Option<String>, i64, i64, i64);
+
+/// What a consumer or the relay has finished in the last minute.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Rate {
+    pub(crate) per_second: f64,
+    /// The seconds for each message, since the first of them. `None` without one.
+    pub(crate) seconds_each: Option<f64>,
+}
+
+impl Rate {
+    /// Whether due messages are a backlog that it works off. They don't lack an instance.
+    pub(crate) fn is_working(self) -> bool {
+        self.per_second >= 1.0
+    }
+}
+
+/// By consumer, or `None` for the relay.
+#[derive(Default)]
+pub(crate) struct Rates(Vec<(Option<String>, i64, i64, i64)>);
+
+impl Rates {
+    pub(crate) fn of(&self, consumer: Option<&str>) -> Rate {
+        let own = self.0.iter().find(|(name, ..)| name.as_deref() == consumer);
+        own.map_or_default(|&(_, messages, millis, age)| Rate {
+            per_second: messages as f64 * 1000.0 / millis.max(1) as f64,
+            seconds_each: Some(age as f64 / 1000.0 / messages as f64),
+        })
+    }
+}
 /// A table, view or index: its name, and for a table its estimated rows and bytes if they are known.
 pub(crate) type ObjectRow = (String, Option<i64>, Option<i64>);
 
@@ -131,8 +158,13 @@ impl Store {
     }
 
     /// The messages that were recently published and handled.
-    pub(crate) async fn rates(&self, connection: &mut dyn Session) -> SqlResult<Vec<RateRow>> {
-        self.sql.status_rates.query().all(connection).await
+    pub(crate) async fn rates(&self, connection: &mut dyn Session) -> SqlResult<Rates> {
+        self.sql
+            .status_rates
+            .query()
+            .all(connection)
+            .await
+            .map(Rates)
     }
 
     /// Returns the busiest call of a consumer, its running requests, the due messages up to `most`, and the milliseconds

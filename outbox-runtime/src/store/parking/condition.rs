@@ -2,7 +2,8 @@
 //!
 //! A job has no row of its own. Its facts are spread over the inbox, its parked message, its lane, its call and the leases,
 //! and each of them alone misleads: the lane of a running job looks like that of a waiting one. So `job_states.sql` only
-//! collects the facts, and [`JobCondition::of`] alone decides. The service, the command and the console show its result.
+//! collects the facts, and [`JobCondition::of`] decides. The service, the command and the console show its result. Only the
+//! warnings of `status` are computed apart, from counts, because they cover any number of jobs.
 
 use std::fmt;
 
@@ -46,7 +47,8 @@ pub enum JobCondition {
     Paused,
     /// It waits for a program with a handler for its event type and version.
     NoHandler,
-    /// No instance runs, or none has taken it for a minute.
+    /// No instance runs, or it has been due for a minute, and its consumer runs no long job and finishes less than one a
+    /// second.
     NoWorker,
     /// It is not due within a minute, or five jobs of its consumer are retried, so that the circuit breaker can be open.
     Postponed,

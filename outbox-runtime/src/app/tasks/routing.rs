@@ -153,6 +153,9 @@ mod tests {
             outbox.inner.compare_routing(routing, health).await.unwrap();
             assert_eq!(health.get().is_healthy(), is_healthy, "{}", health.get());
         }
-        assert_eq!(outbox.stored_routing().await.unwrap(), Some(first.0));
+        assert_eq!(
+            outbox.operations().stored_routing().await.unwrap(),
+            Some(first.0)
+        );
     }
 }

@@ -154,7 +154,7 @@ fn page_of(service: &str, code: &str) -> Option<(&'static str, Link)> {
             "See the messages",
             at(Page::Messages).with("state", "parked"),
         ),
-        "unknown_calls" | "unsettled_calls" => ("See the calls", at(Page::Calls)),
+        "unknown_calls" => ("See the calls", at(Page::Calls)),
         "overdue_schedules" => ("See the schedules", at(Page::Schedules)),
         "overdue_sagas" => ("See the sagas", at(Page::Sagas).with("status", "overdue")),
         "late_consumer" | "late_reader" | "missing_consumer" | "consumer_paused" => {

@@ -126,7 +126,7 @@ async fn unsettled_calls_lead_to_the_calls<DB: TestDatabase>(fixture: Fixture<DB
     let site = Site::start(Console::new(&fixture.outbox)).await;
     fixture.add_lease("consumer", Duration::from_hours(1)).await;
     let report = r#"UPDATE outbox_lease SET health = 'late calls',
-        health_reasons = '[{"warning_code": "unsettled_calls", "problem": "late calls"}]'"#;
+        health_reasons = '[{"warning_code": "unknown_calls", "problem": "late calls"}]'"#;
     fixture.run_sql(report).await;
     let page = site.get("overview").await;
     assert!(

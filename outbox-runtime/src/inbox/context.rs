@@ -50,9 +50,9 @@ impl Context {
     pub(super) fn has_batches(&self, handler: Handler) -> bool {
         #[cfg(feature = "fault-points")]
         if self.options.batches_all && handler.registration.could_be_grouped() {
-            return self.options.batch_size != Some(1);
+            return self.options.batch_size > 1;
         }
-        handler.combines_statements() && self.options.batch_size != Some(1)
+        handler.combines_statements() && self.options.batch_size > 1
     }
 
     pub(super) fn store(&self) -> &dyn Driver {

@@ -35,6 +35,7 @@ const MAX_DEFAULT_CONCURRENCY: usize = 16;
 /// The number of connections that the default of `concurrency` leaves to the relay and the rest of the service.
 const OTHER_CONNECTIONS: u32 = 5;
 
+pub(super) const DEFAULT_BATCH_SIZE: usize = 100;
 const MIN_TIME: Duration = Duration::from_millis(1);
 const MIN_ROUNDS: u32 = 2;
 const TIMEOUT_DELAYS: RangeInclusive<Duration> = Duration::ZERO..=Duration::from_hours(24);
@@ -52,7 +53,7 @@ const MIN_PREFETCH_BYTES: usize = 1 << 10;
 pub struct ConsumerOptions {
     group: Option<String>,
     concurrency: Option<usize>,
-    pub(super) batch_size: Option<usize>,
+    pub(super) batch_size: usize,
     pub(super) shares_commits: bool,
     #[cfg(feature = "fault-points")]
     pub(super) batches_all: bool,
@@ -80,7 +81,7 @@ impl ConsumerOptions {
         Self {
             group: None,
             concurrency: None,
-            batch_size: None,
+            batch_size: DEFAULT_BATCH_SIZE,
             shares_commits: true,
             #[cfg(feature = "fault-points")]
             batches_all: false,
@@ -135,7 +136,7 @@ impl ConsumerOptions {
     /// quarters of it. If one batch can't have this size, the consumer logs it at startup.
     #[must_use]
     pub const fn batch_size(mut self, messages: usize) -> Self {
-        self.batch_size = Some(messages);
+        self.batch_size = messages;
         self
     }
 
@@ -305,7 +306,7 @@ impl ConsumerOptions {
         let checks = [
             is_empty.then(|| "`group` must not be empty".to_owned()),
             check_min("concurrency", self.concurrency.unwrap_or(1), 1),
-            check_min("batch_size", self.batch_size.unwrap_or(1), 1),
+            check_min("batch_size", self.batch_size, 1),
             check_min("prefetch", self.prefetch, 1),
             check_min("prefetch_bytes", self.prefetch_bytes, MIN_PREFETCH_BYTES),
             check_min("poll_interval", self.poll_interval, MIN_TIME),

@@ -771,7 +771,9 @@ impl<DB: Stores<Sheet> + Stores<Job> + Stores<Depot>> Service<DB> {
                 status.state,
                 JobState::Scheduled | JobState::Waiting | JobState::Running
             );
-            let state = if is_open && ["soon", "running", "killed"].contains(&job.id.as_str()) {
+            let state = if is_open
+                && ["soon", "running", "killed", "answered"].contains(&job.id.as_str())
+            {
                 "open".into()
             } else {
                 status.state.to_string()
@@ -1363,7 +1365,7 @@ has | audit replayed | charge paid: old answer ü | fee first | receipt before-m
 has | reminder again-far | reminder again-soon | task after final | task done
 incident | replay
 job | far: scheduled | soon: open | unread: waiting | paused: waiting | text-1: done | text-2: waiting | text-3: waiting | done: done | paid: done
-job | running: open | killed: open | answered: running | retrying: retrying after 1, the storage is busy
+job | running: open | killed: open | answered: open | retrying: retrying after 1, the storage is busy
 job | dead: failed after 1, the member is unknown | final: failed after 1, no such bucket
 job | cancelled-far: cancelled | cancelled-soon: cancelled | cancelled-unread: cancelled | cancelled-paused: cancelled
 job | cancelled-dead: cancelled | cancelled-running: cancelled

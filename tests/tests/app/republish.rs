@@ -420,6 +420,6 @@ async fn an_unknown_consumer_is_an_error_that_names_the_known_ones<DB: BankDb>(
     assert!(matches!(error, OperationError::UnknownConsumer { .. }));
     let text = error.to_string();
     assert!(text.contains("`biling`"), "{text}");
-    assert!(text.contains(&format!("{BILLING}, {SHIPPING};")), "{text}");
+    assert!(text.ends_with(&format!("{BILLING}, {SHIPPING}")), "{text}");
     shop.app.shutdown().await.unwrap();
 }

@@ -95,7 +95,8 @@ async fn the_new_workers_run_each_skipped_job_once<DB: SiteDb>(fixture: Fixture<
     let _new = tokio::join!(worker(&site, true), worker(&site, true));
     site.fixture.wait_for(EXPORTS, 3).await;
     enqueue(&site, &writer(&site), 1).await;
-    assert_eq!(site.fixture.number(EXPORTS).await, 4);
+    // The old worker can have passed it by parking it for the new ones.
+    site.fixture.wait_for(EXPORTS, 4).await;
     assert_eq!(site.fixture.number(COPIES).await, 3);
 }
 

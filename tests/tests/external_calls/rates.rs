@@ -388,8 +388,10 @@ async fn a_late_consumer_reads_turns_only_if_it_may_have_a_rate<DB: TestDatabase
     running.shutdown().await.unwrap();
     fixture.make_due().await;
 
-    // Each read of the turns fails.
-    fixture.run_sql("DROP TABLE inbox_rate_turn").await;
+    // Each read of the turns' times fails.
+    fixture
+        .run_sql("ALTER TABLE inbox_rate_turn RENAME COLUMN turn_at TO hidden")
+        .await;
     let problems = findings(&fixture).await.join("\n");
     assert!(problems.contains(" late"), "{problems}");
 

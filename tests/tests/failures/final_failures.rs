@@ -394,7 +394,7 @@ async fn a_discard_ends_a_call_that_may_repeat<DB: TestDatabase>(fixture: Fixtur
     assert_eq!(mails[0].next_step(), NextStep::Requeue);
     let text = warnings(&fixture, OperatorAction::Discard).await;
     assert!(
-        text.contains("outbox calls settle") && text.ends_with("stops it if it is running."),
+        text.contains("outbox calls settle") && text.ends_with("leaves running jobs alone."),
         "{text}"
     );
     let (letters, note) = (

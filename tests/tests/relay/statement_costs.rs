@@ -13,7 +13,7 @@ use crate::statement_files::postgres_statements;
 
 /// Parts of statements that the runtime completes, blocks that have no plan, and statements for one row that leave out
 /// arguments of their file.
-const INCOMPLETE: [&str; 18] = [
+const INCOMPLETE: [&str; 19] = [
     "backlogs_prepare",
     "cancel_begin",
     "cancel_call",
@@ -31,6 +31,7 @@ const INCOMPLETE: [&str; 18] = [
     "keys_rule",
     "release_values",
     "request_answer",
+    "test_role",
     "wal_position",
 ];
 /// PostgreSQL compiles a statement with a higher cost (`jit_above_cost`), which can take seconds.

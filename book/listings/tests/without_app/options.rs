@@ -73,6 +73,7 @@ fn check_defaults(section: &str, defaults: &impl Debug) {
         .replace(",\n    poll_max:", "")
         .replace(" wal:", " wake_from_wal:")
         .replace("poll_min", "poll_interval")
+        .replace("shares_commits", "without_shared_commits")
         .replace("failed_calls", "circuit_breaker")
         .replace("retry_by_event", "retry_event");
     let rows = rows(section);
@@ -88,12 +89,13 @@ fn check_defaults(section: &str, defaults: &impl Debug) {
     let fields = code.lines().filter_map(|line| line.strip_prefix("    "));
     for field in fields.filter(|field| field.starts_with(char::is_alphabetic)) {
         let option = field.split(':').next().unwrap_or_default();
-        // The field `pass` has options of its own, only tests can set the next two, and the last two record
+        // The field `pass` has options of its own, only tests can set the next three, and the last two record
         // whether a default applies.
         let hidden = [
             "pass",
             "timers",
             "has_test_broker",
+            "batches_all",
             "has_default_batch_size",
             "is_prefetch_set",
         ];

@@ -17,6 +17,12 @@ pub fn finding_codes() -> BTreeSet<String> {
     let incidents = read("outbox-runtime/src/coordination/incidents/mod.rs");
     let names = between(&incidents, "fn as_str", "\n    }")[0];
     codes.extend(names.split('"').filter(is_code).map(str::to_owned));
+    // An instance reports these with its health.
+    for file in ["relay/restore_check.rs", "inbox/external_calls/health.rs"] {
+        let source = read(&format!("outbox-runtime/src/{file}"));
+        let (_, code) = source.split_once("_code: ").unwrap();
+        codes.insert(between(code, "\"", "\"")[0].to_owned());
+    }
     let others = read("outbox-cli/src/commands/status.rs")
         + &read("outbox-runtime/src/operator/inspect/finding.rs");
     for start in [

@@ -11,11 +11,9 @@ use tracing::{info, warn};
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
 use crate::inbox::limits::{AllSlots, BatchBudget};
-use crate::inbox::options::ConsumerOptions;
+use crate::inbox::options::{ConsumerOptions, DEFAULT_BATCH_SIZE};
 use crate::lock::lock;
 
-/// The default size for slices and groups.
-const DEFAULT_SIZE: usize = 100;
 /// The maximum size doubles after this number of full batches without a failure. So if every batch fails, at most a
 /// fifth of the attempts is wasted, and after a single failure the size grows quickly.
 const GROW_AFTER: usize = 8;
@@ -52,7 +50,7 @@ struct BatchSize {
 impl Batching {
     pub(super) fn new(context: &Context, slots: &AllSlots) -> Self {
         let options = &context.options;
-        let wanted = options.batch_size.unwrap_or(DEFAULT_SIZE);
+        let wanted = options.batch_size;
         let budget = BatchBudget::new(options.prefetch, slots.hanging_batches());
         let size = wanted.min(budget.largest());
         let handlers = context
@@ -143,8 +141,8 @@ fn report_size(options: &ConsumerOptions, wanted: usize, size: usize) {
         options.prefetch
     );
     match options.batch_size {
-        Some(_) => warn!("{text}"),
-        None => info!("{text}"),
+        DEFAULT_BATCH_SIZE => info!("{text}"),
+        _ => warn!("{text}"),
     }
 }
 

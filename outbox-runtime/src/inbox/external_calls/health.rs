@@ -81,7 +81,7 @@ impl UnsettledCalls {
                     age.as_secs() / 60
                 );
                 HealthReason {
-                    warning_code: Some("unsettled_calls".to_owned()),
+                    warning_code: Some("unknown_calls".to_owned()),
                     ..HealthReason::new(problem, "run `outbox calls list`")
                 }
             });

@@ -263,7 +263,8 @@ impl Publishing {
                 continue;
             };
             let may_be_outage = error.is_transient() && !error.is_group_absent();
-            if may_be_outage {
+            // The health shows one error, and it takes long to remove a payload's texts.
+            if may_be_outage && failure.is_none() {
                 let payload = rest.first().and_then(Item::payload);
                 let text = error_text::with_causes(&error);
                 failure = Some(error_text::brief(

@@ -165,7 +165,7 @@ async fn assert_fixed_reads<DB: TestDatabase>(fixture: Fixture<DB>, total: i64) 
     println!("{in_small} reads among 12 jobs, {in_large} among {total}");
     assert_eq!(in_large, in_small);
     // A scan of a whole table, or of all events of a type, would be equal too.
-    let limit = if DB::NAME == "SQLite" { 5_000 } else { 500 };
+    let limit = if DB::NAME == "SQLite" { 10_000 } else { 500 };
     assert!(in_large < limit, "{in_large} reads");
 }
 

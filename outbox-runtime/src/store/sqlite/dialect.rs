@@ -99,8 +99,9 @@ impl Dialect for Sqlite {
         let cause = match code & 0xff {
             BUSY | LOCKED => Cause::WriteLock,
             FULL => Cause::DiskFull,
-            // It has no code of its own.
+            // They have no code of their own.
             _ if error.message().starts_with("no such table") => Cause::MissingTable,
+            _ if error.message().starts_with("no such column") => Cause::MissingTable,
             _ => Cause::Other,
         };
         let is_transient = cause == Cause::WriteLock;

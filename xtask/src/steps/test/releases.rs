@@ -100,6 +100,12 @@ const UPGRADE_STEPS: &[[&str; 3]] = &[
         "DeadLetters<Postgres>",
         "DeadLetters",
     ],
+    // No step for a service: this test never creates its tables, and `begin` reads the stored declaration of tenants.
+    [
+        "book/listings/tests/guides/personal_data.rs",
+        "// ANCHOR: existing",
+        "outbox.migrate().await?;",
+    ],
 ];
 
 /// Files that are no programs of users. The first only speeds up builds, and the second compares a page with private fields.

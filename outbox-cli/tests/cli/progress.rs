@@ -120,7 +120,7 @@ async fn a_cancelled_job_is_neither_handled_nor_stuck<DB: TestDatabase>(fixture:
     let _ = uow.cancel_job(&job).await.unwrap();
     uow.commit().await.unwrap();
 
-    let _app = start(&fixture).await;
+    let app = start(&fixture).await;
     eventually!(verdict(url, "video").await == (0, Value::Null));
     let trace = outbox(url, "trace video --json").await.json();
     let delivery = &trace["steps"][0]["deliveries"][0];
@@ -129,6 +129,16 @@ async fn a_cancelled_job_is_neither_handled_nor_stuck<DB: TestDatabase>(fixture:
         (&json!("cancelled"), &json!([]))
     );
     outbox(url, "trace video").await.check(0, &["cancelled"]);
+
+    // The relay follows the readers a moment later.
+    let unread = "SELECT count(*) FROM outbox_message WHERE id > (SELECT min(position) FROM outbox_subscription)";
+    fixture.wait_for(unread, 0).await;
+    app.shutdown().await.unwrap();
+    fixture
+        .run_sql("UPDATE outbox_shard SET position = 0")
+        .await;
+    let trace = outbox(url, "trace video --grace 0s").await;
+    trace.check(0, &["Nothing is stuck"]);
 }
 
 async fn a_lane_is_stuck_unless_its_first_message_has_its_turn<DB: TestDatabase>(

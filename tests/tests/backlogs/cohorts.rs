@@ -25,7 +25,7 @@ async fn positions<DB: TestDatabase>(shop: &Shop<DB>) -> Vec<(i64, i64)> {
 #[ignore = "needs PostgreSQL"]
 async fn equally_slow_consumers_read_together_until_one_is_faster() {
     let mut shop = Shop::new(postgres().await);
-    shop.options = shop.options.without_shared_commits();
+    shop.options = shop.options.without_shared_commits().batch_size(1);
     shop.paces.imports.close();
     shop.paces.millis[0].store(200, SeqCst);
     shop.paces.millis[1].store(200, SeqCst);
@@ -95,7 +95,7 @@ async fn withdrawn_messages_wait_for_no_permit<DB: TestDatabase>(fixture: Fixtur
 /// The front does not need the row's type, because both of its consumers are behind in all partitions.
 async fn an_invalid_row_in_a_backlog_is_one_dead_letter<DB: TestDatabase>(fixture: Fixture<DB>) {
     let mut shop = Shop::new(fixture);
-    shop.options = shop.options.without_shared_commits();
+    shop.options = shop.options.without_shared_commits().batch_size(1);
     shop.accounts = 200;
     shop.paces.millis[1].store(200, SeqCst);
     shop.commit(ROWS, 20).await;

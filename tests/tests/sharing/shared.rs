@@ -77,7 +77,7 @@ async fn random_shared_commits_equal_single_transactions() {
     let shared = Shop::ordinary(&fixture.outbox, consumer_options().concurrency(6)).await;
     let single = Shop::ordinary(
         &reference.outbox,
-        consumer_options().without_shared_commits(),
+        consumer_options().without_shared_commits().batch_size(1),
     )
     .await;
     let mut rng = rng();

@@ -289,18 +289,6 @@ impl<DB: TestDatabase> Service<DB> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
-async fn orders_pass_the_backlogs_of_twenty_consumers() {
-    let shape = Shape {
-        bursts: BURSTS.len(),
-        copies: 0,
-        others: Vec::new(),
-        steps: vec![Step::Bursts],
-    };
-    Box::pin(play(outbox_tests::postgres().await, shape)).await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
 async fn orders_pass_long_jobs_after_a_deployment_and_kills() {
     let shape = Shape {
         bursts: 0,
@@ -309,4 +297,20 @@ async fn orders_pass_long_jobs_after_a_deployment_and_kills() {
         steps: vec![Step::Mails, Step::Deploy, Step::Kill, Step::Kill],
     };
     Box::pin(play(outbox_tests::postgres().await, shape)).await;
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn orders_pass_the_backlogs_of_twenty_consumers() {
+        let shape = Shape {
+            bursts: BURSTS.len(),
+            copies: 0,
+            others: Vec::new(),
+            steps: vec![Step::Bursts],
+        };
+        Box::pin(play(outbox_tests::postgres().await, shape)).await;
+    }
 }

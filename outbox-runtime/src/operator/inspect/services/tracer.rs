@@ -152,15 +152,21 @@ impl<'a> Tracer<'a> {
             if event.republished_for.is_some() || step.state.is_some() {
                 continue;
             }
-            let state = PublishState::of(&event, &positions);
+            let partition = partition_of(event.shard);
+            let own = readers.iter().filter(|one| one.1 == partition);
+            let (passed, behind): (Vec<_>, Vec<_>) = own.partition(|one| one.2 >= event.position);
+            let state = match PublishState::of(&event, &positions) {
+                // The relay only follows the readers, a moment later.
+                PublishState::Pending if behind.is_empty() && !passed.is_empty() => {
+                    PublishState::Published
+                }
+                state => state,
+            };
             step.service = Some(database.name.clone());
             step.position = event.due_at.is_none().then_some(event.position);
             (step.state, step.due_at) = (Some(state), event.due_at);
             step.is_late =
                 is_late && matches!(state, PublishState::Scheduled | PublishState::Pending);
-            let partition = partition_of(event.shard);
-            let own = readers.iter().filter(|one| one.1 == partition);
-            let (passed, behind): (Vec<_>, Vec<_>) = own.partition(|one| one.2 >= event.position);
             if state == PublishState::Pending {
                 step.unread_by = behind.iter().map(|one| one.0.clone()).collect();
             }

@@ -102,6 +102,7 @@ impl Applied {
 
 /// Lists the first migrations of a database, and then those that each database has. Their files are in the caller's
 /// folder `migrations`.
+#[allow(unused_macros, reason = "a build can have no database")]
 macro_rules! migrations {
     (@all $($number:literal $file:literal),*) => {
         &[$(($number, $file.split_at("0000_".len()).1, include_str!(concat!("migrations/", $file, ".sql")))),*]

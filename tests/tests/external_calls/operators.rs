@@ -99,7 +99,8 @@ async fn a_call_that_did_not_happen_gets_a_new_key<DB: TestDatabase>(fixture: Fi
 async fn a_late_answer_prevents_a_second_call<DB: TestDatabase>(fixture: Fixture<DB>) {
     let provider = Provider::default();
     let gate = provider.gate.write().await;
-    let app = start(&fixture, &["operator"], &provider).await;
+    // The request keeps the lane of a parked message, so the requeued one can't overtake its answer.
+    let app = start_parking(&fixture, &["operator"], &provider).await;
     eventually!(provider.counts() == (1, 1));
     let calls = fixture.outbox.external_calls();
     let call = calls.list(None, 1).await.unwrap().remove(0);

@@ -5,6 +5,7 @@ use std::future::pending;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
+use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
 use outbox_tests::{Fixture, TestDatabase};
@@ -225,6 +226,19 @@ pub async fn start<DB: TestDatabase>(
     let app = TestApp::start(app(fixture, consumers, provider))
         .await
         .unwrap();
+    app.deliver(&wanted(1)).await.unwrap();
+    app
+}
+
+/// Like [`start`], with a prefetch that leaves no room for a direct request.
+pub async fn start_parking<DB: TestDatabase>(
+    fixture: &Fixture<DB>,
+    consumers: &'static [&str],
+    provider: &Provider,
+) -> TestApp<DB> {
+    let app =
+        app(fixture, consumers, provider).consumer_options(ConsumerOptions::new().prefetch(1));
+    let app = TestApp::start(app).await.unwrap();
     app.deliver(&wanted(1)).await.unwrap();
     app
 }

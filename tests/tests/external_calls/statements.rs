@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::testing::TestApp;
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, postgres};
@@ -20,19 +19,6 @@ const COUNT_WRITES: &str = "CREATE SEQUENCE writes;
         AS $$ BEGIN PERFORM nextval('writes'); RETURN NULL; END $$;
     CREATE TRIGGER counted AFTER INSERT OR UPDATE ON inbox_call FOR EACH ROW EXECUTE FUNCTION count_write();
     CREATE TRIGGER counted AFTER INSERT OR DELETE ON outbox_parked_message FOR EACH ROW EXECUTE FUNCTION count_write()";
-
-/// Like [`start`], with a prefetch that leaves no room for a direct request.
-async fn start_parking(
-    fixture: &Fixture<Postgres>,
-    consumers: &'static [&str],
-    provider: &Provider,
-) -> TestApp<Postgres> {
-    let app =
-        app(fixture, consumers, provider).consumer_options(ConsumerOptions::new().prefetch(1));
-    let app = TestApp::start(app).await.unwrap();
-    app.deliver(&wanted(1)).await.unwrap();
-    app
-}
 
 /// Delivers orders, and waits for as many requests as the call's `concurrency` allows.
 async fn start_requests(

@@ -163,11 +163,11 @@ async fn assert_fixed_reads<DB: TestDatabase>(fixture: Fixture<DB>, total: i64) 
     let in_small = counted.reads_for(&small[4..8]).await;
     let in_large = counted.reads_for(&large[large.len() / 2..][..4]).await;
     println!("{in_small} reads among 12 jobs, {in_large} among {total}");
-    // On MySQL, the count can differ by one for each job.
-    assert!(
-        in_large <= in_small + 4,
-        "{in_large} reads, {in_small} before"
-    );
+    match DB::NAME {
+        // MySQL 8.4 reads a little less in the large transaction.
+        "MySQL" => assert!(in_large <= in_small, "{in_large} > {in_small}"),
+        _ => assert_eq!(in_large, in_small),
+    }
     // A scan of a whole table, or of all events of a type, would be equal too.
     let limit = if DB::NAME == "SQLite" { 10_000 } else { 500 };
     assert!(in_large < limit, "{in_large} reads");

@@ -139,6 +139,14 @@ async fn a_cancelled_job_is_neither_handled_nor_stuck<DB: TestDatabase>(fixture:
         .await;
     let trace = outbox(url, "trace video --grace 0s").await;
     trace.check(0, &["Nothing is stuck"]);
+    let id = fixture.number("SELECT min(id) FROM outbox_message").await;
+    let shown = outbox(url, &format!("events show {id}")).await;
+    shown.check(0, &["published"]);
+    assert!(!shown.stdout.contains("pending"), "{}", shown.stdout);
+    for (state, is_listed) in [("published", true), ("pending", false)] {
+        let list = outbox(url, &format!("events list --state {state}")).await;
+        assert_eq!(list.stdout.contains("VideoWanted"), is_listed, "{state}");
+    }
 }
 
 async fn a_lane_is_stuck_unless_its_first_message_has_its_turn<DB: TestDatabase>(

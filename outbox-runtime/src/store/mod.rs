@@ -87,6 +87,7 @@ pub(crate) use inbox::unannounced::UnannouncedRow;
 pub(crate) use inspect::activity::{JournalInterval, Probe};
 pub(crate) use inspect::event_lookup::{EventConditions, EventLookup, EventSource};
 pub(crate) use inspect::flow::{FlowEvent, Receipt, Subscription};
+pub(crate) use inspect::positions::Positions;
 pub(crate) use inspect::republish::{EventCriteria, EventRequest, EventsToCopy, FoundEvent};
 pub(crate) use inspect::status::FindingRow;
 pub(crate) use inspect::status::{InstanceRow, Rates, created_objects};

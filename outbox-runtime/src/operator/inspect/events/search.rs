@@ -3,11 +3,11 @@
 
 use uuid::Uuid;
 
-use crate::domain::Shard;
 use crate::operator::inspect::PublishState;
 use crate::service::Service;
 use crate::store::{
-    Driver, Error, EventConditions, EventLookup, EventSource, FlowEvent, Session, SqlResult,
+    Driver, Error, EventConditions, EventLookup, EventSource, FlowEvent, Positions, Session,
+    SqlResult,
 };
 
 /// Maximum number of events that a search reads for a condition without an index.
@@ -55,8 +55,7 @@ impl<'a> EventSearch<'a> {
         store: &dyn Driver,
         connection: &mut dyn Session,
     ) -> SqlResult<FoundEvents> {
-        let shards = store.list_shards(connection).await?.into_iter();
-        let positions: Vec<_> = shards.map(|(shard, up_to, _)| (shard, up_to)).collect();
+        let positions = store.all_positions(connection).await?;
         let (mut lookup, mut found) = (self.scan(&positions), FoundEvents::default());
         (lookup.source, found.create_index) = self.source(store, connection, lookup).await?;
         let mut unread = None;
@@ -93,11 +92,10 @@ impl<'a> EventSearch<'a> {
     }
 
     /// A scan of the ids that can have the state.
-    fn scan(self, positions: &[(Shard, i64)]) -> EventLookup<'a> {
-        let positions = positions.iter().map(|&(_, position)| position);
+    fn scan(self, positions: &Positions) -> EventLookup<'a> {
         let (above, highest) = match self.state {
-            Some(PublishState::Pending) => (positions.min(), None),
-            Some(PublishState::Published) => (None, positions.max()),
+            Some(PublishState::Pending) => (positions.all().min(), None),
+            Some(PublishState::Published) => (None, positions.all().max()),
             _ => (None, None),
         };
         let below = highest.map_or(i64::MAX, |id| id.saturating_add(1));

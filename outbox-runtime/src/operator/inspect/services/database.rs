@@ -5,11 +5,11 @@ use futures_util::future::BoxFuture;
 use sqlx::error::BoxDynError;
 use uuid::Uuid;
 
-use crate::domain::{Message, Shard, Tenants};
+use crate::domain::{Message, Tenants};
 use crate::operator::dead_letters::{Page, ParkedFilter, ParkedState};
 use crate::operator::operations::{OperationError, Operations};
 use crate::operator::sagas::SagaDetails;
-use crate::store::{BrokerKind, LogContent, LogRequest, ShardSet};
+use crate::store::{LogContent, LogRequest, ShardSet};
 
 /// The database of a service, under the name that results and errors show.
 #[derive(Debug)]
@@ -52,28 +52,6 @@ impl Database {
         let filter = filter.states(ParkedState::ALL);
         self.named(self.operations.list_messages(&filter, None, limit))
             .await
-    }
-
-    pub(super) async fn published_positions(&self) -> Result<Vec<(Shard, i64)>, OperationError> {
-        let shards = read!(self, list_shards()).await?.into_iter();
-        Ok(shards
-            .map(|(shard, position, _)| (shard, position))
-            .collect())
-    }
-
-    /// The groups that the relay follows, each with a partition and its position there.
-    pub(super) async fn reader_positions(&self) -> Result<Vec<(String, i16, i64)>, OperationError> {
-        let mut positions = Vec::new();
-        if read!(self, stored_broker()).await? == Some(BrokerKind::Database) {
-            let readers = read!(self, readers()).await?;
-            for (name, ..) in readers.iter().filter(|one| one.0.consumer.is_empty()) {
-                let all = read!(self, lowest_positions(Some(&name.group)))
-                    .await?
-                    .into_iter();
-                positions.extend(all.filter_map(|one| Some((name.group.clone(), one.0, one.1?))));
-            }
-        }
-        Ok(positions)
     }
 
     pub(super) async fn message(

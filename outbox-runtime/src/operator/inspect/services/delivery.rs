@@ -8,11 +8,12 @@ use uuid::Uuid;
 
 use super::database::Database;
 use super::database::read;
-use crate::domain::{Content, MessageId, Shard};
+use crate::domain::{Content, MessageId};
 use crate::handler::HandlerRegistration;
 use crate::operator::operations::OperationError;
 use crate::store::{
-    CallState, FlowEvent, JobCondition, OperatorNote, ParkedMessage, Receipt, Subscription,
+    CallState, FlowEvent, JobCondition, OperatorNote, ParkedMessage, Positions, Receipt,
+    Subscription,
 };
 
 /// Whether an event has left the outbox.
@@ -22,13 +23,13 @@ use crate::store::{
 pub enum PublishState {
     /// It waits for its due time.
     Scheduled,
-    /// The position of its shard has not passed it.
+    /// It waits for the relay, or for a reader of the outbox.
     Pending,
     /// The relay could not publish it.
     Parked,
     /// An operator discarded it before it was published.
     Discarded,
-    /// The broker has confirmed it.
+    /// The broker has confirmed it, or all readers of a [`DatabaseBroker`](crate::broker::DatabaseBroker) have passed it.
     Published,
 }
 
@@ -129,13 +130,15 @@ impl PublishState {
     }
 
     /// Read the positions before the event. Otherwise, one that is parked in between counts as published.
-    pub(crate) fn of(event: &FlowEvent, positions: &[(Shard, i64)]) -> Self {
-        let has_passed = |&(shard, position)| event.shard == shard && event.position <= position;
+    pub(crate) fn of(event: &FlowEvent, positions: &Positions) -> Self {
+        let (passed, behind) = positions.readers_of(event);
         match event.is_discarded {
             Some(true) => Self::Discarded,
             Some(false) => Self::Parked,
             None if event.due_at.is_some() => Self::Scheduled,
-            None if positions.iter().any(has_passed) => Self::Published,
+            None if positions.has_relay_passed(event) => Self::Published,
+            // The relay only follows the readers, a moment later.
+            None if behind.is_empty() && !passed.is_empty() => Self::Published,
             None => Self::Pending,
         }
     }

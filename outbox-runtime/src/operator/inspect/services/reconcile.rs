@@ -7,9 +7,9 @@ use super::database::Database;
 use super::database::read;
 use super::delivery::{DeliveryState, EventDelivery, Inbox, PublishState};
 use super::{Services, UnreachableService};
-use crate::domain::{MessageId, Shard};
+use crate::domain::MessageId;
 use crate::operator::operations::OperationError;
-use crate::store::FlowEvent;
+use crate::store::{FlowEvent, Positions};
 
 /// The number of log ids that one statement searches.
 const MAX_SEARCHED: i64 = 50_000;
@@ -119,7 +119,7 @@ impl Services {
             let mut by_type = BTreeMap::new();
             while after < last {
                 let up_to = after.saturating_add(MAX_SEARCHED).min(last);
-                let positions = producer.published_positions().await?;
+                let positions = read!(producer, all_positions()).await?;
                 let mut chunk =
                     read!(producer, events_in_range((after, up_to), since, before)).await?;
                 let end = chunk.last().map_or(up_to, |event| event.position);
@@ -143,7 +143,7 @@ impl Services {
     async fn count_chunk(
         &self,
         producer: &Database,
-        positions: &[(Shard, i64)],
+        positions: &Positions,
         chunk: &[FlowEvent],
         by_type: &mut BTreeMap<String, EventTotals>,
     ) -> Result<(), OperationError> {

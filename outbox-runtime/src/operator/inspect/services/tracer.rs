@@ -20,7 +20,7 @@ use crate::operator::sagas::SagaInput;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::store::{
     CallRow, ConsumerList, FlowEvent, JobCondition, JobRef, ParkedMessage, ParkedState,
-    RunningMessage, SagaRow, partition_of,
+    RunningMessage, SagaRow,
 };
 
 // The limits for each service. `flow_correlated.sql` returns one more event.
@@ -104,8 +104,7 @@ impl<'a> Tracer<'a> {
     }
 
     async fn add_events(&mut self, database: &'a Database) -> Result<(), OperationError> {
-        let positions = database.published_positions().await?;
-        let readers = database.reader_positions().await?;
+        let positions = read!(database, all_positions()).await?;
         let id = self.correlation_id;
         let service = database.name.as_str();
         let mut events = Vec::new();
@@ -152,26 +151,18 @@ impl<'a> Tracer<'a> {
             if event.republished_for.is_some() || step.state.is_some() {
                 continue;
             }
-            let partition = partition_of(event.shard);
-            let own = readers.iter().filter(|one| one.1 == partition);
-            let (passed, behind): (Vec<_>, Vec<_>) = own.partition(|one| one.2 >= event.position);
-            let state = match PublishState::of(&event, &positions) {
-                // The relay only follows the readers, a moment later.
-                PublishState::Pending if behind.is_empty() && !passed.is_empty() => {
-                    PublishState::Published
-                }
-                state => state,
-            };
+            let (passed, behind) = positions.readers_of(&event);
+            let state = PublishState::of(&event, &positions);
             step.service = Some(database.name.clone());
             step.position = event.due_at.is_none().then_some(event.position);
             (step.state, step.due_at) = (Some(state), event.due_at);
             step.is_late =
                 is_late && matches!(state, PublishState::Scheduled | PublishState::Pending);
             if state == PublishState::Pending {
-                step.unread_by = behind.iter().map(|one| one.0.clone()).collect();
+                step.unread_by = behind;
             }
             self.passed
-                .extend(passed.iter().map(|one| (event.message_id, one.0.clone())));
+                .extend(passed.into_iter().map(|group| (event.message_id, group)));
             if matches!(state, PublishState::Pending | PublishState::Published) {
                 self.sent.push((database, event));
             }

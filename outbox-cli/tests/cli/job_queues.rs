@@ -103,6 +103,13 @@ async fn waiting_jobs_say_so_and_when_they_catch_up<DB: TestDatabase>(fixture: F
     status.check(1, &[&format!("WARNING: {unknown}"), limit]);
     assert!(!status.stdout.contains("wait for an instance"));
 
+    // Without a queue, the warning still agrees with the conditions of the jobs.
+    let mut status = fixture.outbox.status().await.unwrap();
+    status.consumers[0].job_queue = None;
+    let findings = status.findings(Duration::from_hours(1));
+    let stalled = findings.iter().find(|one| one.code == "stalled").unwrap();
+    assert!(stalled.problem.ends_with("wait for a slot"), "{stalled:?}");
+
     // No job has ended in the last minute, and an import has made many calls since.
     add_calls(&fixture, ("queue.encode", 2), (900, 300), true).await;
     add_calls(&fixture, ("mail", 10_000), (0, 100), true).await;

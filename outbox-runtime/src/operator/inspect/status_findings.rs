@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::text::{self, command, duration, option};
 use super::{ConsumerStatus, Finding, HandlerState, ParkedCounts, ReaderStatus, Status};
 use crate::operator::pause::waiting;
-use crate::store::Role;
+use crate::store::{JobCondition, Role};
 
 /// Maximum number of stopped schedules that get their own finding.
 const MAX_NAMED: usize = 10;
@@ -291,7 +291,11 @@ impl Status {
                     let problem = format!("{whose}: {queue}");
                     return Some(Finding::warning("stalled", problem, queue.remedy()));
                 }
-                ("stalled", parked.stalled, "wait for an instance")
+                let has = |kind| consumer.is_some_and(|one| one.conditions.contains_key(&kind));
+                match has(JobCondition::WaitsForSlot) && !has(JobCondition::NoHandler) {
+                    true => ("stalled", parked.stalled, "wait for a slot"),
+                    false => ("stalled", parked.stalled, "wait for an instance"),
+                }
             }
             _ => return None,
         };

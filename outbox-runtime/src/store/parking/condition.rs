@@ -3,7 +3,7 @@
 //! A job has no row of its own. Its facts are spread over the inbox, its parked message, its lane, its call and the leases,
 //! and each of them alone misleads: the lane of a running job looks like that of a waiting one. So `job_states.sql` only
 //! collects the facts, and [`JobCondition::of`] decides. The service, the command and the console show its result. Only the
-//! warnings of `status` are computed apart, from counts, because they cover any number of jobs.
+//! warnings of `status` are triggered by counts, because they cover any number of jobs.
 
 use std::fmt;
 

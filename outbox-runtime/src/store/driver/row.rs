@@ -1,9 +1,12 @@
 //! The results of statements.
 
+use std::time::Duration;
+
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use crate::store::SqlResult;
+use crate::domain::MessageId;
+use crate::store::{SqlResult, from_millis};
 
 /// Converts the columns of a database's row, each by its index.
 #[allow(missing_docs, reason = "the names are the types")]
@@ -48,6 +51,12 @@ impl RowReader<'_> {
         Ok(bytes.map(|bytes| String::from_utf8_lossy(&bytes).into_owned()))
     }
 
+    /// Reads a schema version of such a writer. An invalid one is 0.
+    pub(in crate::store) fn read_version(&mut self) -> u32 {
+        let version: i64 = self.read_if_valid().unwrap_or_default();
+        version.try_into().unwrap_or_default()
+    }
+
     fn advance(&mut self) -> usize {
         self.next += 1;
         self.next - 1
@@ -59,51 +68,52 @@ pub(in crate::store) trait FromRow: Sized {
     fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self>;
 }
 
+/// Implements [`FromRow`] for a struct. List its fields in the order of the columns.
+///
+/// A field without a value reads the next column. To convert one, name the reader:
+/// `from_row!(|row| Receipt { consumer, at: time_of_millis(row.read()?) })`.
+macro_rules! from_row {
+    (|$row:ident| $type:ident { $($field:ident $(: $value:expr)?),* $(,)? }) => {
+        impl crate::store::driver::row::FromRow for $type {
+            fn from_row($row: &mut crate::store::driver::row::RowReader<'_>) -> crate::store::SqlResult<Self> {
+                Ok(Self { $($field: from_row!(@field $row $(, $value)?),)* })
+            }
+        }
+    };
+    ($type:ident $fields:tt) => { from_row!(|row| $type $fields); };
+    (@field $row:ident) => { $row.read()? };
+    (@field $row:ident, $value:expr) => { $value };
+}
+pub(in crate::store) use from_row;
+
 /// The type of one column.
 pub(in crate::store) trait Column: Sized {
     fn get(row: &dyn Row, column: usize) -> SqlResult<Self>;
 }
 
-impl Column for bool {
-    fn get(row: &dyn Row, column: usize) -> SqlResult<Self> {
-        row.boolean(column)
-    }
+macro_rules! columns {
+    (|$row:ident, $column:ident| $($type:ty => $read:expr,)*) => {$(
+        impl Column for $type {
+            fn get($row: &dyn Row, $column: usize) -> SqlResult<Self> {
+                $read
+            }
+        }
+    )*};
 }
 
-impl Column for i64 {
-    fn get(row: &dyn Row, column: usize) -> SqlResult<Self> {
-        row.integer(column)
-    }
-}
-
-impl Column for i16 {
-    fn get(row: &dyn Row, column: usize) -> SqlResult<Self> {
-        Self::try_from(row.integer(column)?).map_err(|error| sqlx::Error::Decode(error.into()))
-    }
-}
-
-impl Column for String {
-    fn get(row: &dyn Row, column: usize) -> SqlResult<Self> {
-        row.text(column)
-    }
-}
-
-impl Column for Vec<u8> {
-    fn get(row: &dyn Row, column: usize) -> SqlResult<Self> {
-        row.bytes(column)
-    }
-}
-
-impl Column for Uuid {
-    fn get(row: &dyn Row, column: usize) -> SqlResult<Self> {
-        row.uuid(column)
-    }
-}
-
-impl Column for OffsetDateTime {
-    fn get(row: &dyn Row, column: usize) -> SqlResult<Self> {
-        row.time(column)
-    }
+columns! { |row, column|
+    bool => row.boolean(column),
+    i64 => row.integer(column),
+    i16 => i16::try_from(row.integer(column)?).map_err(sqlx::Error::decode),
+    String => row.text(column),
+    Vec<u8> => row.bytes(column),
+    Uuid => row.uuid(column),
+    MessageId => row.uuid(column).map(MessageId::from_uuid),
+    OffsetDateTime => row.time(column),
+    // A count.
+    u64 => row.integer(column).map(i64::unsigned_abs),
+    // Milliseconds. A negative number is 0.
+    Duration => row.integer(column).map(from_millis),
 }
 
 impl<T: Column> FromRow for T {

@@ -6,7 +6,7 @@
 use time::OffsetDateTime;
 
 use crate::store::driver::query::Statement;
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::from_row;
 use crate::store::driver::statement::Statements;
 use crate::store::{SEEN_INTERVAL, Session, SqlResult, Store};
 
@@ -24,17 +24,13 @@ pub(crate) struct MoveState {
     pub(crate) without_key: Time,
 }
 
-impl FromRow for MoveState {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            keys: row.read::<i64>()?.unsigned_abs(),
-            waiting: row.read::<i64>()?.unsigned_abs(),
-            unfinished: [row.read()?, row.read()?, row.read()?],
-            last_handled: row.read()?,
-            without_key: row.read()?,
-        })
-    }
-}
+from_row!(|row| MoveState {
+    keys,
+    waiting,
+    unfinished: [row.read()?, row.read()?, row.read()?],
+    last_handled,
+    without_key,
+});
 
 /// Selects the statement that reads a kind of rows, and the one that writes them.
 #[derive(Clone, Copy)]

@@ -5,7 +5,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::domain::{Content, Metadata};
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::from_row;
 use crate::store::{
     Dialect, Error, Session, SqlResult, Store, TakenMessage, TypedStore, delay_millis,
 };
@@ -53,16 +53,12 @@ pub(crate) struct KeyOwner {
     pub(crate) content: Option<Content>,
 }
 
-impl FromRow for KeyOwner {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            key: row.read()?,
-            message_id: row.read()?,
-            event_type: row.read()?,
-            content: row.read::<Option<String>>()?.map(Content),
-        })
-    }
-}
+from_row!(|row| KeyOwner {
+    key,
+    message_id,
+    event_type,
+    content: row.read::<Option<String>>()?.map(Content),
+});
 
 /// A change of `inbox_attempt`, which shows after a crash which messages were running.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

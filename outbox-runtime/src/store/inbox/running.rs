@@ -7,8 +7,8 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::domain::MessageId;
-use crate::store::driver::row::{FromRow, RowReader};
-use crate::store::{Session, SqlResult, Store, from_millis};
+use crate::store::driver::row::from_row;
+use crate::store::{Session, SqlResult, Store};
 
 /// A message whose handler or external call has been running for more than 5 seconds, in the
 /// [`Status`](crate::inspect::Status).
@@ -84,19 +84,15 @@ impl Store {
     }
 }
 
-/// A row of `running_read.sql`.
-impl FromRow for RunningMessage {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            instance: row.read()?,
-            process: row.read()?,
-            consumer: row.read()?,
-            message_id: MessageId::from_uuid(row.read()?),
-            event_type: row.read()?,
-            call: row.read()?,
-            is_on_time: row.read()?,
-            event_age: row.read::<Option<_>>()?.map(from_millis),
-            running_for: from_millis(row.read()?),
-        })
-    }
-}
+// A row of `running_read.sql`.
+from_row!(RunningMessage {
+    instance,
+    process,
+    consumer,
+    message_id,
+    event_type,
+    call,
+    is_on_time,
+    event_age,
+    running_for,
+});

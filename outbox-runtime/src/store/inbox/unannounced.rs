@@ -5,7 +5,7 @@ use std::time::Duration;
 use time::OffsetDateTime;
 
 use crate::domain::Metadata;
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::from_row;
 use crate::store::{MAX_UNSEEN, Session, SqlResult, Store};
 
 /// A row of `outbox_unannounced`. The migration describes its columns.
@@ -68,16 +68,12 @@ impl Store {
     }
 }
 
-/// A row of `unannounced_read.sql`.
-impl FromRow for UnannouncedRow {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            id: row.read()?,
-            event_type: row.read()?,
-            consumer: row.read()?,
-            is_unlisted: row.read()?,
-            since: row.read()?,
-            is_expired: row.read()?,
-        })
-    }
-}
+// A row of `unannounced_read.sql`.
+from_row!(UnannouncedRow {
+    id,
+    event_type,
+    consumer,
+    is_unlisted,
+    since,
+    is_expired,
+});

@@ -1,6 +1,6 @@
 use std::collections::BTreeMap;
 
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::from_row;
 use crate::store::{Session, SqlResult, Store, Value};
 
 /// Which row `activity_probes.sql` returns for an id.
@@ -140,16 +140,10 @@ impl Bisection {
     }
 }
 
-/// A row of `activity_journal.sql`.
-impl FromRow for JournalInterval {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (highest_before, lowest_after, messages) = row.read()?;
-        let (lowest, at): (Option<i64>, Option<i64>) = row.read()?;
-        Ok(Self {
-            highest_before,
-            lowest_after,
-            messages,
-            last_entry: lowest.zip(at),
-        })
-    }
-}
+// A row of `activity_journal.sql`.
+from_row!(|row| JournalInterval {
+    highest_before,
+    lowest_after,
+    messages,
+    last_entry: Option::zip(row.read()?, row.read()?)
+});

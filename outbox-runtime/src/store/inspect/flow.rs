@@ -6,7 +6,7 @@ use uuid::Uuid;
 
 use crate::domain::{MessageId, Shard, shard_of};
 use crate::store::driver::millis::{from_millis, time_of_millis};
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::{FromRow, RowReader, from_row};
 use crate::store::log::stored_message::read_headers;
 use crate::store::{CallRow, OperatorNote, Session, SqlResult, Store};
 
@@ -217,40 +217,28 @@ impl FromRow for FlowEvent {
     }
 }
 
-/// A row of `flow_receipts.sql`.
-impl FromRow for Receipt {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            message_id: MessageId::from_uuid(row.read()?),
-            consumer: row.read()?,
-            event_type: row.read()?,
-            key: row.read()?,
-            at: time_of_millis(row.read()?),
-            is_discarded: row.read()?,
-        })
-    }
-}
+// A row of `flow_receipts.sql`.
+from_row!(|row| Receipt {
+    message_id,
+    consumer,
+    event_type,
+    key,
+    at: time_of_millis(row.read()?),
+    is_discarded,
+});
 
-/// A row of `flow_subscriptions.sql`.
-impl FromRow for Subscription {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            consumer: row.read()?,
-            event_type: row.read()?,
-            registered_at: time_of_millis(row.read()?),
-            group: row.read()?,
-            keys_removed_until: row.read::<Option<_>>()?.map(time_of_millis),
-        })
-    }
-}
+// A row of `flow_subscriptions.sql`.
+from_row!(|row| Subscription {
+    consumer,
+    event_type,
+    registered_at: time_of_millis(row.read()?),
+    group,
+    keys_removed_until: row.read::<Option<_>>()?.map(time_of_millis),
+});
 
-/// A row of `flow_notes.sql`.
-impl FromRow for MessageNote {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            message_id: row.read()?,
-            consumer: row.read()?,
-            note: row.read()?,
-        })
-    }
-}
+// A row of `flow_notes.sql`.
+from_row!(MessageNote {
+    message_id,
+    consumer,
+    note,
+});

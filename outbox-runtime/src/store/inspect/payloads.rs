@@ -1,6 +1,6 @@
 //! Reads the payloads of a table in pages of a limited size.
 
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::from_row;
 use crate::store::{Session, SqlResult, Store};
 
 const PAGE_ROWS: i64 = 200;
@@ -45,16 +45,10 @@ impl Store {
     }
 }
 
-impl FromRow for StoredPayload {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (id, event_type) = (row.read()?, row.read_lossy()?.unwrap_or_default());
-        let version = row.read_if_valid::<i64>().map(u32::try_from);
-        Ok(Self {
-            id,
-            event_type,
-            version: version.and_then(Result::ok).unwrap_or_default(),
-            consumer: row.read_lossy()?,
-            payload: row.read()?,
-        })
-    }
-}
+from_row!(|row| StoredPayload {
+    id,
+    event_type: row.read_lossy()?.unwrap_or_default(),
+    version: row.read_version(),
+    consumer: row.read_lossy()?,
+    payload
+});

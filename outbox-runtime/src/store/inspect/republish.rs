@@ -4,7 +4,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::store::commit::write::headers_json;
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::from_row;
 use crate::store::{NoteRow, Session, SqlResult, Store};
 
 /// Selects events of the outbox. `None` matches all.
@@ -51,17 +51,13 @@ pub(crate) struct FoundEvent {
     pub(crate) aggregate: Option<(String, String)>,
 }
 
-/// A row of `republish_find.sql`.
-impl FromRow for FoundEvent {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            id: row.read()?,
-            may_repeat: row.read()?,
-            message_id: row.read_if_valid().unwrap_or_default(),
-            aggregate: row.read_lossy()?.zip(row.read_lossy()?),
-        })
-    }
-}
+// A row of `republish_find.sql`.
+from_row!(|row| FoundEvent {
+    id,
+    may_repeat,
+    message_id: row.read_if_valid().unwrap_or_default(),
+    aggregate: row.read_lossy()?.zip(row.read_lossy()?),
+});
 
 /// Events to republish.
 #[derive(Debug, Clone, Copy)]

@@ -2,7 +2,7 @@ use std::time::Duration;
 
 use uuid::Uuid;
 
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::from_row;
 use crate::store::upkeep::migration::creating_sql;
 use crate::store::{MigrationStore, Names, Session, SqlResult, Store, delay_millis};
 
@@ -19,19 +19,15 @@ pub(crate) struct InstanceRow {
     pub(crate) partitions: i64,
 }
 
-impl FromRow for InstanceRow {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            owner: row.read()?,
-            role: row.read()?,
-            process: row.read()?,
-            health: row.read()?,
-            health_reasons: row.read()?,
-            ends_in: row.read()?,
-            partitions: row.read()?,
-        })
-    }
-}
+from_row!(InstanceRow {
+    owner,
+    role,
+    process,
+    health,
+    health_reasons,
+    ends_in,
+    partitions,
+});
 
 /// A shard, its position and its owner.
 pub(crate) type ShardRow = (i16, i64, Option<Uuid>);
@@ -87,17 +83,12 @@ impl FindingRow {
     }
 }
 
-impl FromRow for FindingRow {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (is_critical, code, problem, remedy) = row.read()?;
-        Ok(Self {
-            is_critical,
-            code,
-            problem,
-            remedy,
-        })
-    }
-}
+from_row!(FindingRow {
+    is_critical,
+    code,
+    problem,
+    remedy
+});
 
 /// The state of a service and of its database, for operators. No method writes or locks rows.
 impl Store {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::domain::{SCHEDULE_TYPE, Tenants};
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::from_row;
 use crate::store::log::stored_message::read_headers;
 use crate::store::{Session, SqlResult, Store, unless_denied};
 
@@ -124,13 +124,9 @@ impl ParkedHeaders {
     }
 }
 
-impl FromRow for ParkedHeaders {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            id: row.read()?,
-            consumer: row.read()?,
-            aggregate_type: row.read_lossy()?,
-            headers: row.read_lossy()?,
-        })
-    }
-}
+from_row!(|row| ParkedHeaders {
+    id,
+    consumer,
+    aggregate_type: row.read_lossy()?,
+    headers: row.read_lossy()?,
+});

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::{FromRow, RowReader, from_row};
 use crate::store::{Session, SqlResult, Store, Value};
 
 /// Maximum number of rows of a table from which samples are taken.
@@ -73,20 +73,12 @@ impl Store {
     }
 }
 
-impl FromRow for Sample {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (place, name) = (row.read()?, row.read_lossy()?.unwrap_or_default());
-        let version = row
-            .read_if_valid::<i64>()
-            .and_then(|version| version.try_into().ok());
-        Ok(Self {
-            place,
-            name,
-            version: version.unwrap_or_default(),
-            json: row.read_lossy()?.unwrap_or_default(),
-        })
-    }
-}
+from_row!(|row| Sample {
+    place,
+    name: row.read_lossy()?.unwrap_or_default(),
+    version: row.read_version(),
+    json: row.read_lossy()?.unwrap_or_default()
+});
 
 impl FromRow for HeaderRows {
     fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {

@@ -8,7 +8,7 @@ use uuid::Uuid;
 
 use crate::domain::Shard;
 use crate::store::driver::millis::from_millis;
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::{FromRow, RowReader, from_row};
 use crate::store::inspect::status::FindingRow;
 use crate::store::{Dialect, ReaderName, Session, SqlResult, Store, TypedStore, Value};
 
@@ -101,20 +101,16 @@ impl FromRow for ShardState {
     }
 }
 
-/// Its other columns, which are equal in all rows.
-impl FromRow for LogState {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            shards: Vec::new(),
-            subscriptions: Vec::new(),
-            first_id: row.read()?,
-            is_first_new: row.read::<Option<_>>()?.unwrap_or_default(),
-            last_assigned: row.read()?,
-            has_anchor: row.read()?,
-            incident: row.read()?,
-        })
-    }
-}
+// Its other columns, which are equal in all rows.
+from_row!(|row| LogState {
+    shards: Vec::new(),
+    subscriptions: Vec::new(),
+    first_id,
+    is_first_new: row.read::<Option<_>>()?.unwrap_or_default(),
+    last_assigned,
+    has_anchor,
+    incident,
+});
 
 /// A row of `outbox_incident`.
 #[derive(Debug, Clone, Default)]
@@ -138,19 +134,16 @@ impl IncidentRow {
     }
 }
 
-/// A row of `incident_read.sql`.
-impl FromRow for IncidentRow {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let time = |millis| OffsetDateTime::UNIX_EPOCH + from_millis(millis);
-        Ok(Self {
-            kind: row.read()?,
-            detected_at: row.read::<Option<_>>()?.map(time),
-            detail: row.read()?,
-            position: row.read()?,
-            last_seen: row.read()?,
-        })
-    }
-}
+// A row of `incident_read.sql`.
+from_row!(|row| IncidentRow {
+    kind,
+    detected_at: row
+        .read::<Option<_>>()?
+        .map(|millis| OffsetDateTime::UNIX_EPOCH + from_millis(millis)),
+    detail,
+    position,
+    last_seen
+});
 
 /// A commit that has handled or parked a message.
 #[derive(Debug, Clone)]

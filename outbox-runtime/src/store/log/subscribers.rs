@@ -6,8 +6,7 @@ use std::time::Duration;
 
 use uuid::Uuid;
 
-use crate::store::driver::millis::from_millis;
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::from_row;
 use crate::store::{Session, SqlResult, Store, Value};
 
 /// An event type that a group wants.
@@ -23,19 +22,13 @@ pub(crate) struct SubscriberRow {
     pub(crate) unseen_for: Duration,
 }
 
-impl FromRow for SubscriberRow {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (id, group, event_type, is_own, unseen) = row.read()?;
-        let unseen_for = from_millis(unseen);
-        Ok(Self {
-            id,
-            group,
-            event_type,
-            is_own,
-            unseen_for,
-        })
-    }
-}
+from_row!(SubscriberRow {
+    id,
+    group,
+    event_type,
+    is_own,
+    unseen_for
+});
 
 /// A running relay.
 #[derive(Debug, Clone)]
@@ -56,17 +49,13 @@ impl RelayRow {
     }
 }
 
-impl FromRow for RelayRow {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (owner, takes_shards, json): (_, _, Option<String>) = row.read()?;
-        let serves = json.and_then(|json| serde_json::from_str(&json).ok());
-        Ok(Self {
-            owner,
-            takes_shards,
-            serves,
-        })
-    }
-}
+from_row!(|row| RelayRow {
+    owner,
+    takes_shards,
+    serves: row
+        .read::<Option<String>>()?
+        .and_then(|json| serde_json::from_str(&json).ok())
+});
 
 impl Store {
     /// The event types of the own inbox, and those of the recorded groups.

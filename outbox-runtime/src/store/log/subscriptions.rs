@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use crate::domain::{SHARDS, Shard};
 use crate::store::driver::query::{Query, Statement};
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::{FromRow, RowReader, from_row};
 use crate::store::{
     Ahead, Anchor, PartitionPositions, Session, ShardSet, ShardState, SqlResult, Store, Value,
     unless_denied,
@@ -45,12 +45,7 @@ impl ReaderName {
     }
 }
 
-impl FromRow for ReaderName {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (group, consumer) = row.read()?;
-        Ok(Self { group, consumer })
-    }
-}
+from_row!(ReaderName { group, consumer });
 
 /// A row of `subscription_lock.sql`.
 #[derive(Debug, Clone, Default)]

@@ -9,7 +9,7 @@ use super::message::{
 };
 use crate::domain::MessageId;
 use crate::store::driver::query::{Query, Statement};
-use crate::store::driver::row::{Column, FromRow, Row, RowReader};
+use crate::store::driver::row::{Column, FromRow, Row, RowReader, from_row};
 use crate::store::{
     CauseId, Criteria, Dialect, FailureCode, JobCondition, JobRef, NoteRow, ParkReason,
     ParkedLookup, RELAY, Session, SqlResult, Store, TypedStore, Value,
@@ -307,45 +307,41 @@ impl ParkedRequest<'_> {
     }
 }
 
-/// A row of `parked_list.sql`.
-impl FromRow for ParkedMessage {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            id: ParkedId::new(row.read()?),
-            consumer: row.read()?,
-            state: read_name(row)?,
-            condition: JobCondition::Unknown,
-            running_since: None,
-            attempts: u32::try_from(row.read::<i64>()?).unwrap_or_default(),
-            parked_at: row.read()?,
-            failing_since: row.read()?,
-            next_attempt_at: row.read()?,
-            discarded_at: row.read()?,
-            last_cause: row.read()?,
-            message_id: MessageId::from_uuid(row.read_if_valid().unwrap_or_default()),
-            event_type: row.read_lossy()?.unwrap_or_default(),
-            schema_version: row.read()?,
-            aggregate_type: row.read_lossy()?,
-            aggregate_id: row.read_lossy()?,
-            sequence: row.read()?,
-            correlation_id: row.read_lossy()?,
-            tenant: None,
-            producer: row.read_lossy()?,
-            occurred_at: read_exact_time(row)?,
-            payload_bytes: row.read::<i64>()?.unsigned_abs(),
-            waits_behind: row.read::<Option<_>>()?.map(ParkedId::new),
-            behind: row.read::<i64>()?.unsigned_abs(),
-            failure_event: None,
-            waits_for_rate: false,
-            is_settled: row.read()?,
-            waits_for_program: row.read()?,
-            cause_id: row.read::<Option<_>>()?.map(CauseId),
-            call: row.read()?,
-            reason: row.read_lossy()?.as_deref().and_then(ParkReason::parse),
-            code: row.read_lossy()?.as_deref().and_then(FailureCode::parse),
-        })
-    }
-}
+// A row of `parked_list.sql`.
+from_row!(|row| ParkedMessage {
+    id: ParkedId::new(row.read()?),
+    consumer,
+    state: read_name(row)?,
+    condition: JobCondition::Unknown,
+    running_since: None,
+    attempts: u32::try_from(row.read::<i64>()?).unwrap_or_default(),
+    parked_at,
+    failing_since,
+    next_attempt_at,
+    discarded_at,
+    last_cause,
+    message_id: MessageId::from_uuid(row.read_if_valid().unwrap_or_default()),
+    event_type: row.read_lossy()?.unwrap_or_default(),
+    schema_version,
+    aggregate_type: row.read_lossy()?,
+    aggregate_id: row.read_lossy()?,
+    sequence,
+    correlation_id: row.read_lossy()?,
+    tenant: None,
+    producer: row.read_lossy()?,
+    occurred_at: read_exact_time(row)?,
+    payload_bytes,
+    waits_behind: row.read::<Option<_>>()?.map(ParkedId::new),
+    behind,
+    failure_event: None,
+    waits_for_rate: false,
+    is_settled,
+    waits_for_program,
+    cause_id: row.read::<Option<_>>()?.map(CauseId),
+    call,
+    reason: row.read_lossy()?.as_deref().and_then(ParkReason::parse),
+    code: row.read_lossy()?.as_deref().and_then(FailureCode::parse),
+});
 
 impl Column for OpenCall {
     fn get(row: &dyn Row, column: usize) -> SqlResult<Self> {
@@ -370,20 +366,16 @@ fn read_name<T: DeserializeOwned>(row: &mut RowReader<'_>) -> SqlResult<T> {
     serde_json::from_value(name.into()).map_err(|error| sqlx::Error::Decode(error.into()))
 }
 
-/// A row of `parked_content.sql`.
-impl FromRow for ParkedContent {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            causation_id: row.read_lossy()?,
-            traceparent: row.read_lossy()?,
-            tracestate: row.read_lossy()?,
-            headers: row.read_lossy()?,
-            business_key: row.read_lossy()?,
-            idempotency_key: row.read_lossy()?,
-            payload: row.read_lossy()?.unwrap_or_default(),
-        })
-    }
-}
+// A row of `parked_content.sql`.
+from_row!(|row| ParkedContent {
+    causation_id: row.read_lossy()?,
+    traceparent: row.read_lossy()?,
+    tracestate: row.read_lossy()?,
+    headers: row.read_lossy()?,
+    business_key: row.read_lossy()?,
+    idempotency_key: row.read_lossy()?,
+    payload: row.read_lossy()?.unwrap_or_default(),
+});
 
 /// The columns of `parked_next_cause.sql`.
 type CauseColumns = (i64, String, String, i64, i64, Example);
@@ -403,27 +395,19 @@ impl FromRow for LossyText {
     }
 }
 
-/// A row of `parked_attempts.sql`.
-impl FromRow for FailedAttempt {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            attempt: u32::try_from(row.read::<i64>()?).unwrap_or_default(),
-            failed_at: row.read()?,
-            cause: row.read()?,
-        })
-    }
-}
+// A row of `parked_attempts.sql`.
+from_row!(|row| FailedAttempt {
+    attempt: u32::try_from(row.read::<i64>()?).unwrap_or_default(),
+    failed_at,
+    cause,
+});
 
-/// A row of `parked_notes.sql`.
-impl FromRow for OperatorNote {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            run: row.read()?,
-            action: read_name(row)?,
-            parked_id: ParkedId::new(row.read()?),
-            operator: row.read()?,
-            reason: row.read()?,
-            noted_at: row.read()?,
-        })
-    }
-}
+// A row of `parked_notes.sql`.
+from_row!(|row| OperatorNote {
+    run,
+    action: read_name(row)?,
+    parked_id: ParkedId::new(row.read()?),
+    operator,
+    reason,
+    noted_at,
+});

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::from_row;
 use crate::store::{Session, SqlResult, Store};
 
 /// A row of `inbox_failure`.
@@ -80,13 +80,8 @@ impl Store {
     }
 }
 
-impl FromRow for FailureRow {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (event_type, is_final, may_repeat) = row.read()?;
-        Ok(Self {
-            event_type,
-            is_final,
-            may_repeat,
-        })
-    }
-}
+from_row!(FailureRow {
+    event_type,
+    is_final,
+    may_repeat
+});

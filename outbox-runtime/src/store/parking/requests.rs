@@ -6,9 +6,9 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::domain::{Message, Shard};
-use crate::store::driver::millis::{MAX_DELAY, from_millis};
-use crate::store::driver::row::{FromRow, RowReader};
-use crate::store::{CauseId, FailureCode, LogContent, ParkReason, ShardSet, SqlResult};
+use crate::store::driver::millis::MAX_DELAY;
+use crate::store::driver::row::from_row;
+use crate::store::{CauseId, FailureCode, LogContent, ParkReason, ShardSet};
 
 /// A failed attempt.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -247,27 +247,23 @@ pub struct DueLane {
     pub time: (i128, u128),
 }
 
-impl FromRow for DueLane {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let version = |number: i64| u32::try_from(number).ok();
-        Ok(Self {
-            consumer: row.read()?,
-            lane: row.read()?,
-            wait: from_millis(row.read()?),
-            failed_release: row.read()?,
-            is_untried: row.read()?,
-            has_answer: row.read()?,
-            first: row
-                .read_if_valid()
-                .zip(row.read_if_valid().and_then(version)),
-            time: (
-                row.read_if_valid()
-                    .map_or(0, OffsetDateTime::unix_timestamp_nanos),
-                row.read_if_valid().map_or(0, |id: Uuid| id.as_u128()),
-            ),
-        })
-    }
-}
+from_row!(|row| DueLane {
+    consumer,
+    lane,
+    wait,
+    failed_release,
+    is_untried,
+    has_answer,
+    first: row.read_if_valid().zip(
+        row.read_if_valid()
+            .and_then(|version: i64| u32::try_from(version).ok())
+    ),
+    time: (
+        row.read_if_valid()
+            .map_or(0, OffsetDateTime::unix_timestamp_nanos),
+        row.read_if_valid().map_or(0, |id: Uuid| id.as_u128())
+    ),
+});
 
 /// The result of taking the first message out of a lane.
 #[derive(Debug)]

@@ -1,6 +1,6 @@
 use crate::domain::MessageId;
 use crate::store::SqlResult;
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::{RowReader, from_row};
 
 /// The maximum of each count in a summary.
 pub(super) const MAX_COUNTED: i64 = 1_000;
@@ -39,22 +39,17 @@ pub(crate) struct ParkedExample {
     pub cause: Option<String>,
 }
 
-/// A row of `parked_summary.sql`.
-impl FromRow for ParkedSummary {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let count = |row: &mut RowReader<'_>| row.read().map(i64::unsigned_abs);
-        Ok(Self {
-            consumer: row.read()?,
-            parked: count(row)?,
-            dead: count(row)?,
-            retrying: count(row)?,
-            failing: count(row)?,
-            overdue: count(row)?,
-            example: read_example(row)?,
-            unread: count(row)?,
-        })
-    }
-}
+// A row of `parked_summary.sql`.
+from_row!(|row| ParkedSummary {
+    consumer,
+    parked,
+    dead,
+    retrying,
+    failing,
+    overdue,
+    example: read_example(row)?,
+    unread
+});
 
 fn read_example(row: &mut RowReader<'_>) -> SqlResult<Option<ParkedExample>> {
     let message = row.read_if_valid().zip(row.read_if_valid());

@@ -2,7 +2,7 @@ use std::future::Future;
 
 use sqlx::{Database, Pool};
 
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::{FromRow, RowReader, from_row};
 use crate::store::mapping::conversion::Conversion;
 use crate::store::{
     Cause, ChildTable, ColumnMismatch, ColumnType, Error, Session, SqlResult, Store, Table,
@@ -79,17 +79,13 @@ pub(crate) struct ForeignKeyColumn {
     pub(crate) is_deferred: bool,
 }
 
-impl FromRow for ForeignKeyColumn {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            key: row.read()?,
-            name: row.read()?,
-            referenced_table: row.read()?,
-            referenced_column: row.read()?,
-            is_deferred: row.read()?,
-        })
-    }
-}
+from_row!(ForeignKeyColumn {
+    key,
+    name,
+    referenced_table,
+    referenced_column,
+    is_deferred,
+});
 
 /// Reads a JSON array of texts. `NULL` is an empty one.
 fn read_list(row: &mut RowReader<'_>) -> SqlResult<Vec<String>> {
@@ -143,24 +139,20 @@ pub(crate) struct StoredColumn {
     pub(crate) has_collation: bool,
 }
 
-impl FromRow for StoredColumn {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            name: row.read()?,
-            declared_type: row.read()?,
-            is_nullable: row.read()?,
-            has_default: row.read()?,
-            is_computed: row.read()?,
-            is_identity: row.read()?,
-            has_foreign_key: row.read()?,
-            takes_time: row.read()?,
-            conversion: Conversion::read(row)?,
-            labels: read_list(row)?,
-            replaces_zero: false,
-            has_collation: false,
-        })
-    }
-}
+from_row!(|row| StoredColumn {
+    name,
+    declared_type,
+    is_nullable,
+    has_default,
+    is_computed,
+    is_identity,
+    has_foreign_key,
+    takes_time,
+    conversion: Conversion::read(row)?,
+    labels: read_list(row)?,
+    replaces_zero: false,
+    has_collation: false,
+});
 
 /// An index of a [`StoredTable`].
 #[derive(Debug, Clone, Default)]
@@ -177,19 +169,15 @@ pub(crate) struct StoredIndex {
     pub(crate) condition: Option<String>,
 }
 
-impl FromRow for StoredIndex {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        Ok(Self {
-            name: row.read()?,
-            is_unique: row.read()?,
-            is_partial: row.read()?,
-            is_deferrable: row.read()?,
-            columns: read_list(row)?,
-            definition: row.read()?,
-            condition: row.read()?,
-        })
-    }
-}
+from_row!(|row| StoredIndex {
+    name,
+    is_unique,
+    is_partial,
+    is_deferrable,
+    columns: read_list(row)?,
+    definition,
+    condition,
+});
 
 impl StoredTable {
     /// The unique indexes on all rows.

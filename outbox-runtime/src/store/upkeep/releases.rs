@@ -1,7 +1,7 @@
 //! The stored names of releases, and the rows that a first start compares with them.
 
 use crate::domain::InvalidValue;
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::from_row;
 use crate::store::mapping::select_content;
 use crate::store::{AggregateRegistration, Backend, Session, Shape, SqlResult, Store, Table};
 
@@ -131,31 +131,19 @@ impl Store {
     }
 }
 
-impl FromRow for ReleaseRow {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (crate_name, hash, names) = row.read()?;
-        Ok(Self {
-            crate_name,
-            hash,
-            names,
-        })
-    }
-}
+from_row!(ReleaseRow {
+    crate_name,
+    hash,
+    names
+});
 
-/// Other writers can have stored invalid values.
-impl FromRow for SampledEvent {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (is_waiting, is_parked) = row.read()?;
-        let event_type = row.read_lossy()?.unwrap_or_default();
-        let version = row.read_if_valid::<i64>().unwrap_or_default();
-        Ok(Self {
-            is_waiting,
-            is_parked,
-            event_type,
-            version: version.try_into().unwrap_or_default(),
-            aggregate_type: row.read_lossy()?,
-            producer: row.read_lossy()?,
-            payload: row.read_lossy()?,
-        })
-    }
-}
+// Other writers can have stored invalid values.
+from_row!(|row| SampledEvent {
+    is_waiting,
+    is_parked,
+    event_type: row.read_lossy()?.unwrap_or_default(),
+    version: row.read_version(),
+    aggregate_type: row.read_lossy()?,
+    producer: row.read_lossy()?,
+    payload: row.read_lossy()?
+});

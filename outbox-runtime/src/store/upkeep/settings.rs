@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::from_row;
 use crate::store::{
     MAX_UNSEEN, SEEN_INTERVAL, Session, SqlResult, Store, from_millis, unless_denied,
 };
@@ -68,18 +68,15 @@ pub(crate) struct RetentionRow {
     pub(crate) archives: bool,
 }
 
-impl FromRow for RetentionRow {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (subject, consumer, age, at_least, archives): (_, _, i64, i64, _) = row.read()?;
-        Ok(Self {
-            subject,
-            consumer,
-            age: (age < i64::MAX).then(|| from_millis(age)),
-            at_least: at_least.try_into().unwrap_or(u32::MAX),
-            archives,
-        })
-    }
-}
+from_row!(|row| RetentionRow {
+    subject,
+    consumer,
+    age: Some(row.read::<i64>()?)
+        .filter(|&age| age < i64::MAX)
+        .map(from_millis),
+    at_least: row.read::<i64>()?.try_into().unwrap_or(u32::MAX),
+    archives
+});
 
 impl Store {
     /// Returns each row, and whether an instance still renews it.

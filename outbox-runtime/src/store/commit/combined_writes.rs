@@ -76,7 +76,7 @@ impl<DB: Backend> CombinedWrites<DB> {
                     .iter()
                     .map(|row| row.as_ref().filter(is_wanted).cloned())
                     .collect(),
-                arguments: DB::clone_arguments(&write.arguments),
+                arguments: write.arguments.clone(),
             }
         }));
         writes.sort_by_key(|write| write.place);

@@ -2,8 +2,7 @@ use futures_util::future::BoxFuture;
 use serde_json::value::RawValue;
 use sqlx::encode::IsNull;
 use sqlx::error::BoxDynError;
-use sqlx::query::{Query, QueryScalar};
-use sqlx::{Decode, Encode, Execute, Type};
+use sqlx::{Database, Decode, Encode, IntoArguments, Type};
 
 use crate::store::mapping::Syntax;
 use crate::store::mapping::conversion::Conversion;
@@ -49,7 +48,7 @@ pub trait Backend:
 /// Encodes and decodes the values of aggregates.
 ///
 /// Code that `#[aggregate]` generates calls it, so that the code needs no sqlx bounds for each database.
-pub trait Values: Syntax {
+pub trait Values: Syntax + Database<Arguments: Clone + IntoArguments<Self>> {
     /// The end of a query that locks its rows. Empty if the write transaction is the lock.
     #[doc(hidden)]
     const FOR_UPDATE: &'static str;
@@ -160,21 +159,6 @@ pub trait Values: Syntax {
         false
     }
 
-    /// Copies arguments.
-    #[doc(hidden)]
-    fn clone_arguments(arguments: &Self::Arguments) -> Self::Arguments;
-
-    /// The SQL and the arguments of a query.
-    #[doc(hidden)]
-    fn split_query(query: Query<'_, Self, Self::Arguments>)
-    -> SqlResult<(String, Self::Arguments)>;
-
-    /// The SQL and the arguments of a query for one column.
-    #[doc(hidden)]
-    fn split_scalar<O: Send>(
-        query: QueryScalar<'_, Self, O, Self::Arguments>,
-    ) -> SqlResult<(String, Self::Arguments)>;
-
     /// Adds a 64-bit integer.
     ///
     /// # Errors
@@ -235,14 +219,4 @@ pub trait Values: Syntax {
     ) -> BoxFuture<'_, SqlResult<Vec<Self::Row>>> {
         Self::fetch_all(connection, sql, arguments)
     }
-}
-
-pub(in crate::store) fn split_query<'q, DB: Values>(
-    mut query: impl Execute<'q, DB>,
-) -> SqlResult<(String, DB::Arguments)> {
-    let arguments = query.take_arguments().map_err(sqlx::Error::Encode)?;
-    Ok((
-        query.sql().as_str().to_owned(),
-        arguments.unwrap_or_default(),
-    ))
 }

@@ -6,7 +6,7 @@ use std::ptr;
 use std::sync::Mutex;
 
 use sqlx::query::{Query, QueryScalar};
-use sqlx::{Column, Decode, Row, Type};
+use sqlx::{Column, Decode, Execute, Row, Type};
 
 use super::TableMapping;
 use super::sql::subquery;
@@ -40,7 +40,7 @@ pub trait IdQuery<DB: Backend, A>: Send {
 #[diagnostic::do_not_recommend]
 impl<DB: Backend, A> IdQuery<DB, A> for Query<'_, DB, DB::Arguments> {
     fn split(self) -> SqlResult<(String, DB::Arguments)> {
-        DB::split_query(self)
+        split::<DB>(self)
     }
 
     fn read(row: &DB::Row, first: usize) -> SqlResult<A::Id>
@@ -58,12 +58,20 @@ where
     A::Id: Type<DB> + for<'r> Decode<'r, DB>,
 {
     fn split(self) -> SqlResult<(String, DB::Arguments)> {
-        DB::split_scalar(self)
+        split::<DB>(self)
     }
 
     fn read(row: &DB::Row, first: usize) -> SqlResult<A::Id> {
         DB::get(row, first)
     }
+}
+
+fn split<'q, DB: Backend>(mut query: impl Execute<'q, DB>) -> SqlResult<(String, DB::Arguments)> {
+    let arguments = query.take_arguments().map_err(sqlx::Error::Encode)?;
+    Ok((
+        query.sql().as_str().to_owned(),
+        arguments.unwrap_or_default(),
+    ))
 }
 
 /// How a query runs.
@@ -171,34 +179,25 @@ impl<DB: Backend> IdStatement<DB> {
         plan: Plan,
     ) -> SqlResult<IdRows<DB>> {
         let is_locked = match plan {
-            Plan::Subquery(sql) => match DB::fetch_all(
-                connection,
-                sql.clone(),
-                DB::clone_arguments(&self.arguments),
-            )
-            .await
-            {
-                Err(error) if DB::is_write_in_subquery(&error) => true,
-                rows => {
-                    let version = self.table.map(|table| table.root.columns.ids.len());
-                    return Ok(IdRows {
-                        sql,
-                        rows: rows?,
-                        first: 0,
-                        version,
-                        is_locked: false,
-                    });
+            Plan::Subquery(sql) => {
+                match DB::fetch_all(connection, sql.clone(), self.arguments.clone()).await {
+                    Err(error) if DB::is_write_in_subquery(&error) => true,
+                    rows => {
+                        let version = self.table.map(|table| table.root.columns.ids.len());
+                        return Ok(IdRows {
+                            sql,
+                            rows: rows?,
+                            first: 0,
+                            version,
+                            is_locked: false,
+                        });
+                    }
                 }
-            },
+            }
             Plan::Unchanged => false,
             Plan::Locked => true,
         };
-        let rows = DB::fetch_all(
-            connection,
-            self.sql.clone(),
-            DB::clone_arguments(&self.arguments),
-        )
-        .await?;
+        let rows = DB::fetch_all(connection, self.sql.clone(), self.arguments.clone()).await?;
         self.find_columns(rows, is_locked)
     }
 
@@ -268,8 +267,7 @@ impl<DB: Backend> IdStatement<DB> {
         if needs_savepoint {
             DB::run(connection, subquery::BEGIN_READ_ONLY.to_owned()).await?;
         }
-        let rows = match DB::fetch_all(connection, sql, DB::clone_arguments(&self.arguments)).await
-        {
+        let rows = match DB::fetch_all(connection, sql, self.arguments.clone()).await {
             Err(error) if is_refusal(&error) => None,
             rows => Some(rows?),
         };

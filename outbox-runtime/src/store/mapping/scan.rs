@@ -66,7 +66,7 @@ impl<DB: Backend> Scan<DB> {
             if has_limit {
                 sql = format!("{sql} LIMIT {MAX_ROWS}");
             }
-            let arguments = after.as_ref().map(DB::clone_arguments).unwrap_or_default();
+            let arguments = after.clone().unwrap_or_default();
             let rows = DB::fetch_mapped(connection, sql, arguments).await?;
             if !has_limit || rows.len() < MAX_ROWS {
                 break rows;

@@ -25,12 +25,7 @@ impl<DB: Values> VersionCheck<DB> {
         let [select, update] = version_statements::<DB>(self.mapping);
         let mut previous = None;
         loop {
-            let rows = DB::fetch_mapped(
-                connection,
-                select.clone(),
-                DB::clone_arguments(&self.arguments),
-            )
-            .await?;
+            let rows = DB::fetch_mapped(connection, select.clone(), self.arguments.clone()).await?;
             let Some(stored) = rows.first().map(|row| DB::get_i64(row, 0)).transpose()? else {
                 return Ok(());
             };
@@ -47,12 +42,7 @@ impl<DB: Values> VersionCheck<DB> {
                 );
                 return Ok(());
             }
-            DB::fetch_mapped(
-                connection,
-                update.clone(),
-                DB::clone_arguments(&self.arguments),
-            )
-            .await?;
+            DB::fetch_mapped(connection, update.clone(), self.arguments.clone()).await?;
         }
     }
 }

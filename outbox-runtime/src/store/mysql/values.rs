@@ -3,13 +3,11 @@ use serde_json::value::RawValue;
 use sqlx::encode::IsNull;
 use sqlx::error::BoxDynError;
 use sqlx::mysql::{MySql, MySqlArguments, MySqlConnection, MySqlRow, MySqlTypeInfo};
-use sqlx::query::{Query, QueryScalar};
 use sqlx::types::Json;
 use sqlx::{AssertSqlSafe, Column, Decode, Encode, Row as _, Type, TypeInfo};
 
 use super::arguments::{Records, add_record, type_of};
 use super::conversion::fit;
-use crate::store::driver::backend::split_query;
 use crate::store::mapping::conversion::{Conversion, WouldChange};
 use crate::store::{ColumnType, Row, SqlResult, Values};
 
@@ -109,20 +107,6 @@ impl Values for MySql {
         };
         stored == encoded
             || <Self as Values>::encode(&mut with_length, &stored).is_ok() && with_length == encoded
-    }
-
-    fn clone_arguments(arguments: &MySqlArguments) -> MySqlArguments {
-        arguments.clone()
-    }
-
-    fn split_query(query: Query<'_, Self, MySqlArguments>) -> SqlResult<(String, MySqlArguments)> {
-        split_query(query)
-    }
-
-    fn split_scalar<O: Send>(
-        query: QueryScalar<'_, Self, O, MySqlArguments>,
-    ) -> SqlResult<(String, MySqlArguments)> {
-        split_query(query)
     }
 
     fn add_json(arguments: &mut MySqlArguments, value: Box<RawValue>) -> Result<(), BoxDynError> {

@@ -11,7 +11,6 @@ use sqlx::postgres::{
     PgArgumentBuffer, PgArguments, PgConnection, PgRow, PgTypeInfo, PgTypeKind, PgValueRef,
     Postgres,
 };
-use sqlx::query::{Query, QueryScalar};
 use sqlx::types::Json;
 use sqlx::{
     Arguments, AssertSqlSafe, Connection, Decode, Encode, Executor, Pool, Row, Type, TypeInfo,
@@ -20,7 +19,6 @@ use sqlx::{
 
 use super::conversion::{Converted, without_nanoseconds};
 use crate::domain::Settings;
-use crate::store::driver::backend::split_query;
 use crate::store::mapping::conversion::Conversion;
 use crate::store::{
     Backend, ColumnType, EarlierSettings, Names, PooledSession, ServerState, SqlResult,
@@ -271,10 +269,6 @@ impl Values for Postgres {
         value.is_ok_and(|value| value.as_bytes().is_ok_and(|stored| stored == encoded))
     }
 
-    fn clone_arguments(arguments: &PgArguments) -> PgArguments {
-        arguments.clone()
-    }
-
     fn add_json(arguments: &mut PgArguments, value: Box<RawValue>) -> Result<(), BoxDynError> {
         arguments.add(Json(value))
     }
@@ -298,16 +292,6 @@ impl Values for Postgres {
 
     fn json_type() -> ColumnType<Self> {
         ColumnType::of::<Json<&RawValue>>()
-    }
-
-    fn split_query(query: Query<'_, Self, PgArguments>) -> SqlResult<(String, PgArguments)> {
-        split_query(query)
-    }
-
-    fn split_scalar<O: Send>(
-        query: QueryScalar<'_, Self, O, PgArguments>,
-    ) -> SqlResult<(String, PgArguments)> {
-        split_query(query)
     }
 
     fn fetch_all(

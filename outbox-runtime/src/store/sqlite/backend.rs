@@ -5,7 +5,6 @@ use serde_json::value::RawValue;
 use sqlx::encode::IsNull;
 use sqlx::error::BoxDynError;
 use sqlx::pool::PoolConnection;
-use sqlx::query::{Query, QueryScalar};
 use sqlx::sqlite::{
     Sqlite, SqliteArguments, SqliteArgumentsBuffer, SqliteConnection, SqliteRow,
     SqliteTransactionManager, SqliteTypeInfo,
@@ -17,7 +16,6 @@ use sqlx::{
 use sqlx_core::transaction::TransactionManager;
 
 use super::conversion::Erased;
-use crate::store::driver::backend::split_query;
 use crate::store::mapping::conversion::{Conversion, WouldChange};
 use crate::store::{
     Backend, Cause, ColumnType, Names, PooledSession, ServerState, SqlResult, TransactionStore,
@@ -218,10 +216,6 @@ impl Values for Sqlite {
         }
     }
 
-    fn clone_arguments(arguments: &SqliteArguments) -> SqliteArguments {
-        arguments.clone()
-    }
-
     fn add_json(arguments: &mut SqliteArguments, value: Box<RawValue>) -> Result<(), BoxDynError> {
         arguments.add(Json(value))
     }
@@ -245,18 +239,6 @@ impl Values for Sqlite {
 
     fn json_type() -> ColumnType<Self> {
         ColumnType::of::<String>()
-    }
-
-    fn split_query(
-        query: Query<'_, Self, SqliteArguments>,
-    ) -> SqlResult<(String, SqliteArguments)> {
-        split_query(query)
-    }
-
-    fn split_scalar<O: Send>(
-        query: QueryScalar<'_, Self, O, SqliteArguments>,
-    ) -> SqlResult<(String, SqliteArguments)> {
-        split_query(query)
     }
 
     fn fetch_all(

@@ -11,7 +11,7 @@ use uuid::Uuid;
 use crate::health::HealthHandle;
 use crate::lock::lock;
 use crate::service::{Service, store_write};
-use crate::store::{Error, HealthReport, RelayReport, Renewal, Role, Signal, UsedList};
+use crate::store::{Error, LeaseRequest, RelayReport, Renewal, Role, Signal, UsedList};
 
 /// The valid durations of a lease.
 pub(crate) const LEASE_DURATIONS: RangeInclusive<Duration> =
@@ -74,29 +74,31 @@ impl Lease {
         // Measured before the statement is sent, so that the lease expires here before it expires in the database.
         let renewed_at = Instant::now();
         let connection = writing.connection();
-        let owner = self.owner;
-        let duration = self.duration;
-        let report = self.report;
-        let used = self.used_list.as_ref();
         let reasons = health.reasons_for_lease();
-        let health = HealthReport {
+        let request = LeaseRequest {
+            owner: self.owner,
+            duration: self.duration,
+            report: self.report,
+            used: self.used_list.as_ref(),
             process: &PROCESS,
-            lines: &Vec::from_iter(reasons.iter().map(ToString::to_string)).join("\n"),
-            reasons: &serde_json::json!(reasons).to_string(),
+            health_lines: &Vec::from_iter(reasons.iter().map(ToString::to_string)).join("\n"),
+            health_reasons: &serde_json::json!(reasons).to_string(),
         };
         let renew = async {
-            let renewal = store
-                .renew_lease(connection, owner, duration, report, used, health)
-                .await?;
+            let renewal = store.renew_lease(connection, request).await?;
             if renewal.is_some() {
                 return Ok(renewal);
             }
             store
-                .begin_lease(connection, owner, self.role, duration, used)
+                .begin_lease(
+                    connection,
+                    self.owner,
+                    self.role,
+                    self.duration,
+                    request.used,
+                )
                 .await?;
-            store
-                .renew_lease(connection, owner, duration, report, used, health)
-                .await
+            store.renew_lease(connection, request).await
         };
         let renewal = renew.await.map_err(Error::database("renewing a lease"))?;
         writing.finish().await?;

@@ -162,7 +162,7 @@ pub(crate) use postgres::wal::{WalError, WalMessage, WalStream};
 pub(crate) use upkeep::admin::has_word;
 pub(crate) use upkeep::admin::{AdminStore, StoredColumn, StoredIndex, StoredTable};
 pub(crate) use upkeep::keys::{KeyPage, KeyRange, KeyRule};
-pub use upkeep::lease::{HealthReport, LeaseStore, RelayReport, Renewal, Role, UsedList};
+pub use upkeep::lease::{LeaseRequest, LeaseStore, RelayReport, Renewal, Role, UsedList};
 pub(crate) use upkeep::migration::missing_migrations;
 pub use upkeep::migration::{Applied, Migration, MigrationStore};
 pub(crate) use upkeep::releases::{DecodeJson, NamedColumn, ReleaseRow, SampledEvent};

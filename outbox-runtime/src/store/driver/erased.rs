@@ -15,12 +15,11 @@ use crate::domain::Shard;
 use crate::store::upkeep::releases::{NamedColumn, named_columns};
 use crate::store::{
     Anchor, Applied, Backend, Begin, Capabilities, Dialect, DueEvent, DueLane, DueRequest, Error,
-    FailedRetry, FindingRow, HealthReport, JournalEntry, KeyPage, KeyRange, LaneRequest, LogRead,
+    FailedRetry, FindingRow, JournalEntry, KeyPage, KeyRange, LaneRequest, LeaseRequest, LogRead,
     LogRequest, MessageToPark, Migration, MovedEvents, Names, NewStep, NoteRow, OperatorAction,
-    ParkResult, PooledSession, RelayReport, RemovalRequest, RemovalResult, Renewal, Replication,
-    Reservation, ReserveResult, ServerState, Session, ShardLease, ShardSet, Signals, SqlResult,
-    Store, TakeResult, TakenMessage, TypedStore, UsedList, Writers, created_objects,
-    missing_migrations,
+    ParkResult, PooledSession, RemovalRequest, RemovalResult, Renewal, Replication, Reservation,
+    ReserveResult, ServerState, Session, ShardLease, ShardSet, Signals, SqlResult, Store,
+    TakeResult, TakenMessage, TypedStore, Writers, created_objects, missing_migrations,
 };
 
 /// The pool and the store of an outbox. It is the only [`Driver`].
@@ -237,9 +236,7 @@ steps! { |connection, store|
     fn server_state() -> SqlResult<ServerState> = DB::server_state(connection);
     fn commit_and_begin(checked: bool) -> SqlResult<bool> = DB::commit_and_begin(connection, checked);
     fn notify(signals: &'a str) -> SqlResult<()> = DB::notify(connection, &store.names, signals);
-    fn renew_lease(
-        owner: Uuid, lease: Duration, report: RelayReport, used: Option<&'a UsedList>, health: HealthReport<'a>
-    ) -> SqlResult<Option<Renewal>>;
+    fn renew_lease(request: LeaseRequest<'a>) -> SqlResult<Option<Renewal>>;
 
     fn read_log(request: &'a LogRequest<'a>) -> SqlResult<LogRead>;
     fn writers_in_flight(gaps: &'a [(i64, i64)]) -> SqlResult<Writers>;

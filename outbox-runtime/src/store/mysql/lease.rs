@@ -1,36 +1,18 @@
-use std::time::Duration;
-
 use sqlx::mysql::{MySql, MySqlConnection};
 use uuid::Uuid;
 
 use crate::store::upkeep::lease::partition_numbers;
-use crate::store::{
-    HealthReport, LeaseStore, RelayReport, Renewal, Role, SqlResult, TypedStore, UsedList,
-};
+use crate::store::{LeaseRequest, LeaseStore, Renewal, Role, SqlResult, TypedStore};
 
 impl LeaseStore for MySql {
     async fn renew_lease(
         connection: &mut MySqlConnection,
         store: &TypedStore<Self>,
-        owner: Uuid,
-        lease: Duration,
-        report: RelayReport,
-        used: Option<&UsedList>,
-        health: HealthReport<'_>,
+        request: LeaseRequest<'_>,
     ) -> SqlResult<Option<Renewal>> {
         let sql = &store.own;
-        let renew = sql
-            .lease_renew
-            .bind(owner)
-            .bind(lease)
-            .bind(report.published)
-            .bind(report.max_shards.map(i64::from))
-            .bind(used.map(|used| used.number))
-            .bind(used.map(|used| used.handlers.as_slice()))
-            .bind(health.process)
-            .bind(health.lines)
-            .bind(health.reasons);
-        if renew.count_changes(connection).await? == 0 {
+        let owner = request.owner;
+        if !request.renew(connection, &sql.lease_renew).await? {
             return Ok(None);
         }
         let expired: Vec<(Uuid, String)> = sql.lease_expired.bind(owner).all(connection).await?;

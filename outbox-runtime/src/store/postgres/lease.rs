@@ -2,33 +2,26 @@ use std::time::Duration;
 
 use sqlx::Row;
 use sqlx::postgres::{PgConnection, PgRow, Postgres};
-use uuid::Uuid;
 
 use crate::store::upkeep::lease::partition_numbers;
-use crate::store::{
-    HealthReport, LeaseStore, RelayReport, Renewal, ShardLease, SqlResult, TypedStore, UsedList,
-};
+use crate::store::{LeaseRequest, LeaseStore, Renewal, ShardLease, SqlResult, TypedStore};
 
 impl LeaseStore for Postgres {
     async fn renew_lease(
         connection: &mut PgConnection,
         store: &TypedStore<Self>,
-        owner: Uuid,
-        lease: Duration,
-        report: RelayReport,
-        used: Option<&UsedList>,
-        health: HealthReport<'_>,
+        request: LeaseRequest<'_>,
     ) -> SqlResult<Option<Renewal>> {
         let renewed = sqlx::query(store.own.sql.lease_renew.sql())
-            .bind(owner)
-            .bind(lease.as_secs_f64())
-            .bind(report.published.map(|ago| ago.as_secs_f64()))
-            .bind(report.max_shards.map(i16::from))
-            .bind(used.map(|used| used.number))
-            .bind(used.map(|used| used.handlers.as_slice()))
-            .bind(health.process)
-            .bind(health.lines)
-            .bind(health.reasons)
+            .bind(request.owner)
+            .bind(request.duration.as_secs_f64())
+            .bind(request.report.published.map(|ago| ago.as_secs_f64()))
+            .bind(request.report.max_shards.map(i16::from))
+            .bind(request.used.map(|used| used.number))
+            .bind(request.used.map(|used| used.handlers.as_slice()))
+            .bind(request.process)
+            .bind(request.health_lines)
+            .bind(request.health_reasons)
             .fetch_optional(connection)
             .await?;
         renewed.as_ref().map(read_renewal).transpose()

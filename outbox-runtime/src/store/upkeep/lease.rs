@@ -41,15 +41,23 @@ pub struct RelayReport {
     pub max_shards: Option<u8>,
 }
 
-/// What an instance reports to operators when it renews its lease.
+/// The renewal of a lease, with what the instance reports to the others and to operators.
 #[derive(Debug, Clone, Copy)]
-pub struct HealthReport<'a> {
+pub struct LeaseRequest<'a> {
+    /// The id of the lease.
+    pub owner: Uuid,
+    /// The time until it expires.
+    pub duration: Duration,
+    /// What the other instances read.
+    pub report: RelayReport,
+    /// The list of consumers that the instance uses.
+    pub used: Option<&'a UsedList>,
     /// The host name and the process id.
     pub process: &'a str,
     /// Its problems, one in each line.
-    pub lines: &'a str,
+    pub health_lines: &'a str,
     /// The same with their fields, as JSON.
-    pub reasons: &'a str,
+    pub health_reasons: &'a str,
 }
 
 /// The list of consumers that an instance uses, and its own handlers in it. A relay with an in-process
@@ -108,12 +116,30 @@ pub trait LeaseStore: Dialect {
     fn renew_lease(
         connection: &mut Self::Connection,
         store: &TypedStore<Self>,
-        owner: Uuid,
-        lease: Duration,
-        report: RelayReport,
-        used: Option<&UsedList>,
-        health: HealthReport<'_>,
+        request: LeaseRequest<'_>,
     ) -> impl Future<Output = SqlResult<Option<Renewal>>> + Send;
+}
+
+#[cfg(any(feature = "sqlx-sqlite", feature = "sqlx-mysql"))]
+impl LeaseRequest<'_> {
+    /// Runs `lease_renew.sql`, and returns whether the owner still has a lease.
+    pub(in crate::store) async fn renew(
+        self,
+        connection: &mut dyn Session,
+        statement: &crate::store::driver::query::Statement,
+    ) -> SqlResult<bool> {
+        let query = statement
+            .bind(self.owner)
+            .bind(self.duration)
+            .bind(self.report.published)
+            .bind(self.report.max_shards.map(i64::from))
+            .bind(self.used.map(|used| used.number))
+            .bind(self.used.map(|used| used.handlers.as_slice()))
+            .bind(self.process)
+            .bind(self.health_lines)
+            .bind(self.health_reasons);
+        Ok(query.count_changes(connection).await? > 0)
+    }
 }
 
 /// Leases of running instances, with their shards and partitions.

@@ -31,15 +31,15 @@ impl EarlierEvents {
         outbox: &Service,
         group: &str,
     ) -> Result<Option<Arc<Self>>, Error> {
-        let failed = || Error::database(READING);
+        let failed = Error::database(READING);
         let mut connection = outbox.connection().await?;
         let readers = outbox.store.readers_of_group(&mut *connection, group).await;
-        let new_at = match readers.map_err(failed())?.is_empty() {
+        let new_at = match readers.map_err(failed)?.is_empty() {
             true => outbox.store.last_event_id(&mut *connection).await,
             false => Ok(0),
         };
         drop(connection);
-        let (new_at, name) = (new_at.map_err(failed())?, outbox.name());
+        let (new_at, name) = (new_at.map_err(failed)?, outbox.name());
         let found = async {
             if new_at > 0 {
                 record(inbox, name, new_at).await?;
@@ -105,15 +105,15 @@ impl EarlierEvents {
 
 /// Stores the highest id of an outbox, unless the inbox is new.
 async fn record(inbox: &Service, name: &str, last_id: i64) -> Result<(), Error> {
-    let (store, failed) = (&*inbox.store, || Error::database(READING));
+    let (store, failed) = (&*inbox.store, Error::database(READING));
     let mut writing = inbox.write_connection().await?;
     let connection = writing.connection();
-    let list = store.consumer_list(connection).await.map_err(failed())?;
+    let list = store.consumer_list(connection).await.map_err(failed)?;
     if list.group.is_none() {
         return writing.finish().await;
     }
     let added = store.add_source(connection, name, last_id).await;
-    added.map_err(failed())?;
+    added.map_err(failed)?;
     info!(
         outbox = name,
         "new handlers without `start` skip the earlier events of this outbox"

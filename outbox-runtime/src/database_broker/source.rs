@@ -128,7 +128,7 @@ impl Source {
     ) -> Result<Takeover, Error> {
         let inbox = wanted.and_then(|one| Some(one.inbox.as_ref()?.id));
         let store = &*self.service.store;
-        let failed = || Error::database(SUBSCRIBING);
+        let failed = Error::database(SUBSCRIBING);
         let takeover = async {
             if !self.service.database.has_schemas && store.names.schema().is_some() {
                 return Err(Error::NoSchemas);
@@ -140,14 +140,14 @@ impl Source {
             };
             let mut transaction = self.service.begin_with_lock_timeout().await?;
             let connection = transaction.connection();
-            let server = store.server_state(connection).await.map_err(failed())?;
+            let server = store.server_state(connection).await.map_err(failed)?;
             if server.is_read_only {
                 return Err(Error::ReadOnly);
             }
             self.service.start_subscriptions(connection).await?;
-            store.add_reader(connection, name).await.map_err(failed())?;
+            store.add_reader(connection, name).await.map_err(failed)?;
             let rows = store.lock_partitions(connection, name, partitions).await;
-            let mut rows = rows.map_err(failed())?;
+            let mut rows = rows.map_err(failed)?;
             rows.retain(|row| !row.has_joined);
             let mut valid = Anchor::default();
             for row in &mut rows {
@@ -163,7 +163,7 @@ impl Source {
                 }
             }
             let stored = store.take_over_subscription(connection, name, inbox, ACTIVE_FOR, &rows);
-            stored.await.map_err(failed())?;
+            stored.await.map_err(failed)?;
             transaction.commit().await?;
             Ok(Takeover {
                 partitions: rows,

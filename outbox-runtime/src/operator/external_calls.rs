@@ -219,7 +219,7 @@ impl Operations {
         after: Option<i64>,
         limit: u32,
     ) -> Result<Vec<UnsettledCall>, OperationError> {
-        Error::check_range("limit", limit.into(), MAX_LIMIT.into())?;
+        Error::check_range("limit", limit, MAX_LIMIT)?;
         let mut connection = self.service.connection().await?;
         let calls = self
             .service

@@ -55,16 +55,16 @@ impl Operations {
             .await
             .map_err(Error::database("ending a consumer"))?;
         // If both have the name, each needs a call.
-        let ending = || Error::database("ending a consumer group");
+        let ending = Error::database("ending a consumer group");
         let was_reader = store
             .forget_reader(connection, stored, !ended && !is_needed)
             .await;
-        let was_reader = was_reader.map_err(ending())?;
+        let was_reader = was_reader.map_err(ending)?;
         let ended = ended
             || store
                 .end_subscriber(connection, consumer, Duration::ZERO)
                 .await
-                .map_err(ending())?
+                .map_err(ending)?
             || was_reader;
         if ended {
             let note = note.row(self.service.clock.new_id());

@@ -86,7 +86,7 @@ impl<DB: Backend> Outbox<DB> {
 impl Operations {
     /// Lists up to `limit` schedules, 1 to 1,000, in the order of their names, beginning with `from`.
     pub async fn list_schedules(&self, from: &str, limit: u32) -> Result<Vec<Schedule>, Error> {
-        Error::check_range("limit", limit.into(), MAX_LIMIT.into())?;
+        Error::check_range("limit", limit, MAX_LIMIT)?;
         let mut connection = self.service.connection().await?;
         let store = &*self.service.store;
         let connection = &mut *connection;
@@ -109,7 +109,7 @@ impl Operations {
 
     /// See [`Outbox::raise_schedule`].
     pub async fn raise_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, OperationError> {
-        let failed = |error| Error::database(RAISING)(error);
+        let failed = Error::database(RAISING);
         let listed = self.find_schedule(name).await?;
         let Mode::Apply(note) = mode else {
             let now = store_read!(self.service, RAISING, current_time())?;

@@ -115,7 +115,7 @@ impl Operations {
         filter: &StreamFilter,
         limit: u32,
     ) -> Result<Vec<StreamSummary>, OperationError> {
-        Error::check_range("limit", limit.into(), MAX_LIMIT.into())?;
+        Error::check_range("limit", limit, MAX_LIMIT)?;
         let names = self.consumer_names().await?;
         let request = StreamRequest {
             consumer: filter.consumer.as_deref().map(|name| names.stored(name)),

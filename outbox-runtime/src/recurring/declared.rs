@@ -61,7 +61,7 @@ impl Declared {
 
     /// Stores the definition, unless another one has the lease. The ticks of the former one that are due are raised first.
     async fn replace(&mut self, service: &Service) -> Result<(), Error> {
-        let (store, failed) = (&*service.store, |error| Error::database(RAISING)(error));
+        let (store, failed) = (&*service.store, Error::database(RAISING));
         let mut transaction = service.begin_own().await?;
         let connection = transaction.connection();
         let stored = store.lock_recurring(connection, &self.name).await;

@@ -160,7 +160,7 @@ impl Parking {
         anchor: Anchor,
         chunk: &Chunk,
     ) -> Result<(Vec<(Shard, i64)>, HashSet<String>), Error> {
-        let failed = || Error::database(PARKING);
+        let failed = Error::database(PARKING);
         let store = &*context.service.store;
         let events = self.to_park.get(..chunk.rows).unwrap_or_default();
         let results = chunk.lanes.iter();
@@ -183,13 +183,13 @@ impl Parking {
         let locked = store
             .lock_shards(connection, context.instance, &shards, anchor)
             .await
-            .map_err(failed())?;
+            .map_err(failed)?;
         let owned: ShardSet = locked.iter().map(|&(shard, _)| shard).collect();
         let events = events.iter().filter(|event| owned.contains(event.shard));
         let events: Vec<_> = events.collect();
         if !events.is_empty() {
             let parked = store.park_events(connection, &events).await;
-            parked.map_err(failed())?;
+            parked.map_err(failed)?;
         }
         let mut published: Vec<i64> = Vec::new();
         let mut failures: Vec<&FailedRetry> = Vec::new();
@@ -203,16 +203,16 @@ impl Parking {
         }
         if !published.is_empty() {
             let removed = store.remove_published_events(connection, &published).await;
-            removed.map_err(failed())?;
+            removed.map_err(failed)?;
         }
         if !failures.is_empty() {
             let recorded = store.record_failed_retries(connection, &failures).await;
-            recorded.map_err(failed())?;
+            recorded.map_err(failed)?;
         }
         let mut empty = Vec::new();
         if !lanes.is_empty() {
             let removed = store.remove_empty_lanes(connection, RELAY, &lanes).await;
-            empty = removed.map_err(failed())?;
+            empty = removed.map_err(failed)?;
         }
         transaction.commit().await?;
         Ok((locked, empty.into_iter().collect()))

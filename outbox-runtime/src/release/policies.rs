@@ -25,7 +25,7 @@ pub(crate) async fn check_policies<DB: Backend>(
     let Some(settings) = tenants.and_then(|tenants| tenants.settings(Some(""))) else {
         return Ok(Vec::new());
     };
-    let failed = |source| Error::database(CHECKING)(source);
+    let failed = Error::database(CHECKING);
     let mut transaction = outbox.pool().begin().await.map_err(failed)?;
     let found = service
         .set_tenant::<DB>(&mut transaction, &settings)

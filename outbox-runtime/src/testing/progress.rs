@@ -93,7 +93,7 @@ impl Progress {
         }
         let mut connection = service.connection().await?;
         let store = &service.store;
-        let failed = |source| Error::database("querying parked messages")(source);
+        let failed = Error::database("querying parked messages");
         let list = store
             .consumer_list(&mut *connection)
             .await

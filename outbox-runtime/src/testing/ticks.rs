@@ -32,7 +32,7 @@ impl TickStops {
 
     /// The milliseconds until the next stop.
     pub(super) async fn next(&mut self, service: &Service) -> Result<Option<i64>, Error> {
-        let failed = |error| Error::database("querying the schedules")(error);
+        let failed = Error::database("querying the schedules");
         let (mut connection, store) = (service.connection().await?, &service.store);
         let rows = store.list_recurring(&mut *connection, "", u32::MAX).await;
         let mut rows = rows.map_err(failed)?;

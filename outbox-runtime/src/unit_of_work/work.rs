@@ -379,7 +379,7 @@ async fn write_atomically<DB: Backend>(
     outbox: &Outbox<DB>,
     batch: WriteBatch<DB>,
 ) -> Result<(), Error> {
-    let failed = |source| Error::database("writing a unit of work")(source);
+    let failed = Error::database("writing a unit of work");
     DB::run(connection, "SAVEPOINT outbox_write".to_owned())
         .await
         .map_err(failed)?;

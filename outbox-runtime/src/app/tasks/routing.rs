@@ -81,9 +81,7 @@ impl Service {
     }
 
     async fn read_routing(&self) -> Result<Option<Routing>, Error> {
-        let parse = |json: String| {
-            serde_json::from_str(&json).map_err(|error| sqlx::Error::Decode(error.into()))
-        };
+        let parse = |json: String| serde_json::from_str(&json).map_err(sqlx::Error::decode);
         let json = self.store.routing(&mut *self.acquire().await?).await;
         json.and_then(|json| json.map(parse).transpose())
             .map_err(Error::database("reading the routing"))

@@ -76,7 +76,7 @@ impl Operations {
         operator: Option<&str>,
         limit: u32,
     ) -> Result<Vec<AuditEntry>, OperationError> {
-        Error::check_range("limit", limit.into(), MAX_COUNT.into())?;
+        Error::check_range("limit", limit, MAX_COUNT)?;
         let mut connection = self.service.connection().await?;
         let store = &*self.service.store;
         let runs = store

@@ -71,7 +71,7 @@ impl Operations {
     /// Groups dead and retrying messages by cause and consumer. `limit` is the maximum number of groups, 1 to 10,000.
     /// The result also has the recent [final failures](crate::dead_letters::FinalCause).
     pub async fn message_causes(&self, limit: u32) -> Result<Causes, OperationError> {
-        Error::check_range("limit", limit.into(), MAX_COUNT.into())?;
+        Error::check_range("limit", limit, MAX_COUNT)?;
         let mut connection = self.service.connection().await?;
         let causes = self.read_causes(&mut *connection, limit).await;
         Ok(causes.map_err(Error::database(READING))?)

@@ -213,7 +213,7 @@ impl Operations {
         after: Option<ParkedId>,
         limit: u32,
     ) -> Result<Page, OperationError> {
-        Error::check_range("limit", limit.into(), MAX_PAGE.into())?;
+        Error::check_range("limit", limit, MAX_PAGE)?;
         let after = after.map_or(i64::MIN, ParkedId::number);
         // One more message shows whether there is a next page.
         let mut search = Search::new(&self.service, filter, after)

@@ -154,7 +154,7 @@ impl Run {
     /// # Cancel safety
     /// Cancel safe: a chunk is committed as a whole or not at all, and the next call processes it again.
     pub async fn next_chunk(&mut self) -> Result<Option<ChunkReport>, OperationError> {
-        Error::check_range("chunk_size", self.chunk.into(), MAX_CHUNK.into())?;
+        Error::check_range("chunk_size", self.chunk, MAX_CHUNK)?;
         self.selection.filter.check()?;
         if self.totals.is_partial {
             return Ok(None);

@@ -46,7 +46,7 @@ impl Operations {
                 .await?
                 .report);
         };
-        let failed = |source| Error::database(RESOLVING)(source);
+        let failed = Error::database(RESOLVING);
         let mut transaction = self.service.begin_with_lock_timeout().await?;
         let connection = transaction.connection();
         let store = &*self.service.store;
@@ -106,7 +106,7 @@ impl Operations {
         kind: IncidentKind,
         resolution: Resolution,
     ) -> Result<Plan, OperationError> {
-        let failed = |source| Error::database(RESOLVING)(source);
+        let failed = Error::database(RESOLVING);
         let store = &*self.service.store;
         let is_decision = matches!(resolution, Resolution::Handle | Resolution::Drop);
         let fits = match kind {
@@ -177,7 +177,7 @@ impl Operations {
 
     /// A return from a broker can also be confirmed before the new instances start, or after an older release has made it.
     async fn plan_return(&self, connection: &mut dyn Session) -> Result<Plan, OperationError> {
-        let failed = |source| Error::database(RESOLVING)(source);
+        let failed = Error::database(RESOLVING);
         let store = &*self.service.store;
         let stored = store.stored_broker(connection).await.map_err(failed)?;
         if stored.is_some_and(BrokerKind::is_external) {

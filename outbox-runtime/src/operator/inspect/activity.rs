@@ -74,7 +74,7 @@ impl Operations {
         window: Duration,
         points: u32,
     ) -> Result<Vec<ActivityPoint>, Error> {
-        Error::check_range("points", points.into(), MAX_POINTS)?;
+        Error::check_range("points", points, MAX_POINTS)?;
         Error::check_range("window in seconds", window.as_secs(), MAX_WINDOW_SECONDS)?;
         let step = i64::try_from((window / points).as_millis()).unwrap_or_default();
         let mut connection = self.service.connection().await?;

@@ -159,7 +159,7 @@ impl Operations {
         after: Option<&EventCursor>,
         limit: u32,
     ) -> Result<EventPage, Error> {
-        Error::check_range("limit", limit.into(), MAX_PAGE.into())?;
+        Error::check_range("limit", limit, MAX_PAGE)?;
         let conditions = EventConditions {
             event_type: filter.event_type.clone(),
             aggregate_id: filter.aggregate_id.clone(),

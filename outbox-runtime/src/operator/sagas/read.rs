@@ -75,7 +75,7 @@ impl Operations {
         after: Option<&SagaSummary>,
         limit: u32,
     ) -> Result<Vec<SagaSummary>, OperationError> {
-        Error::check_range("limit", limit.into(), MAX_LIMIT.into())?;
+        Error::check_range("limit", limit, MAX_LIMIT)?;
         let after = after.map(|last| SagaRow::key_of(&last.saga, &last.id));
         let after = after.transpose()?.unwrap_or_default();
         let rows = store_read!(

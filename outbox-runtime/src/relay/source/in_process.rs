@@ -165,14 +165,11 @@ impl Subscribers {
 
 async fn read(context: &Context) -> Result<(Vec<SubscriberRow>, Vec<RelayRow>), Error> {
     let store = &*context.service.store;
-    let failed = || Error::database(UPDATING);
+    let failed = Error::database(UPDATING);
     let mut connection = context.service.connection().await?;
-    let rows = store
-        .subscribers(&mut *connection)
-        .await
-        .map_err(failed())?;
+    let rows = store.subscribers(&mut *connection).await.map_err(failed)?;
     let relays = store.running_relays(&mut *connection).await;
-    Ok((rows, relays.map_err(failed())?))
+    Ok((rows, relays.map_err(failed)?))
 }
 
 /// Records the groups of other services, and ends those that are gone. Returns whether a row has changed.

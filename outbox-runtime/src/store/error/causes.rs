@@ -42,7 +42,12 @@ fn lacks_outbox_table(error: &sqlx::Error) -> bool {
 }
 
 impl Error {
-    pub(crate) fn check_range(parameter: &'static str, value: u64, max: u64) -> Result<(), Self> {
+    pub(crate) fn check_range(
+        parameter: &'static str,
+        value: impl Into<u64>,
+        max: impl Into<u64>,
+    ) -> Result<(), Self> {
+        let (value, max) = (value.into(), max.into());
         let error = Self::OutOfRange {
             parameter,
             value,
@@ -72,7 +77,7 @@ impl Error {
         }
     }
 
-    pub(crate) fn database(operation: &'static str) -> impl FnOnce(sqlx::Error) -> Self {
+    pub(crate) fn database(operation: &'static str) -> impl Fn(sqlx::Error) -> Self + Copy {
         move |source| Self::Database { operation, source }
     }
 

@@ -479,5 +479,5 @@ fn sort_rows<DB: Values>(layout: &Layout, rows: Vec<DB::Row>) -> SqlResult<Vec<T
 }
 
 fn read_tag<DB: Values>(row: &DB::Row, column: usize) -> SqlResult<usize> {
-    usize::try_from(DB::get_i64(row, column)?).map_err(|error| sqlx::Error::Decode(error.into()))
+    usize::try_from(DB::get_i64(row, column)?).map_err(sqlx::Error::decode)
 }

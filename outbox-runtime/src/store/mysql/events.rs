@@ -104,7 +104,7 @@ async fn check_keys(
 ) -> Result<(), Error> {
     batch.check_keys()?;
     let keys = Vec::from_iter(batch.events.iter().filter_map(EventRow::key));
-    let failed = |source| Error::database("checking business keys")(source);
+    let failed = Error::database("checking business keys");
     let scheduled = taken(
         connection,
         store,

@@ -180,7 +180,7 @@ pub(in crate::store) fn into_take_result(
     stored.occurred_at = stored
         .occurred_at
         .replace_nanosecond(nanos.unwrap_or_default())
-        .map_err(|error| sqlx::Error::Decode(error.into()))?;
+        .map_err(sqlx::Error::decode)?;
     let invalid = |reason: String| sqlx::Error::Decode(Reason(reason).into());
     let message = match stored.into_content() {
         LogContent::Message(message) => *message,

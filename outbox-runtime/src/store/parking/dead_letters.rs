@@ -363,7 +363,7 @@ fn read_exact_time(row: &mut RowReader<'_>) -> SqlResult<Option<OffsetDateTime>>
 /// Reads a state or an action by its name.
 fn read_name<T: DeserializeOwned>(row: &mut RowReader<'_>) -> SqlResult<T> {
     let name: String = row.read()?;
-    serde_json::from_value(name.into()).map_err(|error| sqlx::Error::Decode(error.into()))
+    serde_json::from_value(name.into()).map_err(sqlx::Error::decode)
 }
 
 // A row of `parked_content.sql`.

@@ -104,7 +104,7 @@ impl RelayStore for Postgres {
         names: &Names,
         slot: &str,
     ) -> Result<Option<Replication>, Error> {
-        let failed = |source| Error::database("reading the state of a replication slot")(source);
+        let failed = Error::database("reading the state of a replication slot");
         let (timeline, written) = wal_position(connection).await.map_err(failed)?;
         let (confirmed, is_active, is_published, transactions) =
             sqlx::query_as(include_str!("sql/replication.sql"))

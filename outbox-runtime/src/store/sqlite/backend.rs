@@ -230,7 +230,7 @@ impl Values for Sqlite {
 
     fn get_json(row: &SqliteRow, index: usize) -> SqlResult<Box<RawValue>> {
         let text: String = row.try_get(index)?;
-        RawValue::from_string(text).map_err(|error| sqlx::Error::Decode(error.into()))
+        RawValue::from_string(text).map_err(sqlx::Error::decode)
     }
 
     fn i64_type() -> ColumnType<Self> {

@@ -175,5 +175,5 @@ pub(super) fn as_millis(duration: Duration) -> i64 {
 /// Converts Unix milliseconds.
 pub(super) fn as_time(millis: i64) -> SqlResult<OffsetDateTime> {
     OffsetDateTime::from_unix_timestamp_nanos(i128::from(millis) * 1_000_000)
-        .map_err(|error| sqlx::Error::Decode(error.into()))
+        .map_err(sqlx::Error::decode)
 }

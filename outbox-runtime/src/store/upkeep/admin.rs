@@ -90,8 +90,7 @@ from_row!(ForeignKeyColumn {
 /// Reads a JSON array of texts. `NULL` is an empty one.
 fn read_list(row: &mut RowReader<'_>) -> SqlResult<Vec<String>> {
     let json: Option<String> = row.read()?;
-    serde_json::from_str(json.as_deref().unwrap_or("[]"))
-        .map_err(|error| sqlx::Error::Decode(error.into()))
+    serde_json::from_str(json.as_deref().unwrap_or("[]")).map_err(sqlx::Error::decode)
 }
 
 /// Whether the database has refused a statement, and would do so again.

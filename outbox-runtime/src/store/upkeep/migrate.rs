@@ -115,7 +115,7 @@ impl<DB: MigrationStore> TypedStore<DB> {
         pool: &Pool<DB>,
         lock_wait: Duration,
     ) -> Result<Option<Obstacle>, Error> {
-        let failed = |source| Error::database(MIGRATING)(source);
+        let failed = Error::database(MIGRATING);
         let mut connection = pool.acquire().await.map_err(failed)?;
         if !DB::CAPABILITIES.has_atomic_migrations {
             connection.close_on_drop();
@@ -203,7 +203,7 @@ impl<DB: MigrationStore> TypedStore<DB> {
         pool: &Pool<DB>,
         was_format_1: bool,
     ) -> Result<(), Error> {
-        let failed = |source| Error::database("grouping the causes of parked messages")(source);
+        let failed = Error::database("grouping the causes of parked messages");
         let mut connection = pool.acquire().await.map_err(failed)?;
         while was_format_1 && self.add_cause_ids(&mut connection).await.map_err(failed)? > 0 {}
         // No message is lost without its code, so this must not prevent a start.

@@ -192,7 +192,7 @@ impl<DB: MigrationStore> TypedStore<DB> {
     /// [`Error::DatabaseTooOld`] or [`Error::MigrationsTooNew`].
     pub(crate) async fn read_applied(&self, pool: &Pool<DB>) -> Result<Applied, Error> {
         DB::check_version(pool).await?;
-        let failed = |source| Error::database("reading which migrations are applied")(source);
+        let failed = Error::database("reading which migrations are applied");
         let mut connection = pool.acquire().await.map_err(failed)?;
         let applied = self.applied(&mut connection).await.map_err(failed)?;
         let known = DB::MIGRATIONS.last().map_or(0, |one| one.0);

@@ -14,7 +14,7 @@ impl<DB: Backend> Outbox<DB> {
         cause: &MessageContext,
         event: &dyn AnyEvent,
     ) -> Result<Result<(), Error>, Error> {
-        let failed = |source| Error::database("writing an event")(source);
+        let failed = Error::database("writing an event");
         let connection = transaction.connection().typed::<DB>().map_err(failed)?;
         let begin = "SAVEPOINT outbox_event";
         DB::run(connection, begin.to_owned())

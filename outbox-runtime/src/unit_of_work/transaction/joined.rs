@@ -179,7 +179,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
 
     /// Records this unit of work in the joined transaction, so that [`Outbox::commit`] can set its `flags`.
     pub(super) async fn record_joined(&mut self, flags: Vec<CommitFlag>) -> Result<(), Error> {
-        let failed = |error| Error::database("recording a joined unit of work")(error);
+        let failed = Error::database("recording a joined unit of work");
         let connection = self.access.outbox_writer(&self.outbox).await?;
         let mut recorded = self.step.tracker.mark.as_ref().map(|mark| mark.number);
         // Savepoints slow a transaction down. A mark in a setting is already the record.

@@ -152,3 +152,24 @@ impl<'a> Query<'a> {
         }
     }
 }
+
+/// Defines the methods of `Store` that only run one statement.
+///
+/// `fn name(a: A, b: B) -> T = statement.all;` is an async method that also takes the connection, and returns a
+/// `SqlResult<T>`. It binds its parameters in their order, and ends with the method of [`Query`] that it names.
+macro_rules! queries {
+    ($(
+        $(#[$attribute:meta])*
+        $visibility:vis fn $name:ident($($parameter:ident: $type:ty),*) -> $result:ty = $statement:ident.$fetch:ident;
+    )*) => {$(
+        $(#[$attribute])*
+        $visibility async fn $name(
+            &self,
+            connection: &mut dyn crate::store::Session,
+            $($parameter: $type,)*
+        ) -> crate::store::SqlResult<$result> {
+            self.sql.$statement.query()$(.bind($parameter))*.$fetch(connection).await
+        }
+    )*};
+}
+pub(in crate::store) use queries;

@@ -5,6 +5,7 @@ use std::time::Duration;
 use time::OffsetDateTime;
 
 use crate::store::driver::millis::from_millis;
+use crate::store::driver::query::queries;
 use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::marks::ConsumerMark;
 use crate::store::{ConsumerNames, PauseRow, Session, SqlResult, Store, Value};
@@ -115,6 +116,12 @@ impl ConsumerList {
 
 /// The list of consumers.
 impl Store {
+    queries! {
+        /// Ends handlers that no running instance has and that were not seen for this time: those of one consumer, or of all
+        /// that are not paused. Returns whether there were any.
+        pub fn end_handlers(consumer: Option<&str>, unseen_for: Duration) -> bool = consumers_end.one;
+    }
+
     /// Reads the list.
     pub(crate) async fn consumer_list(
         &self,
@@ -192,18 +199,6 @@ impl Store {
         let mark = ConsumerMark::History.to_string();
         let query = self.sql.history_end.bind(consumer);
         Ok(query.bind(&mark).count_changes(connection).await? > 0)
-    }
-
-    /// Ends handlers that no running instance has and that were not seen for this time: those of one consumer, or of all
-    /// that are not paused. Returns whether there were any.
-    pub async fn end_handlers(
-        &self,
-        connection: &mut dyn Session,
-        consumer: Option<&str>,
-        unseen_for: Duration,
-    ) -> SqlResult<bool> {
-        let query = self.sql.consumers_end.bind(consumer).bind(unseen_for);
-        query.one(connection).await
     }
 }
 

@@ -6,6 +6,7 @@ use std::time::Duration;
 use uuid::Uuid;
 
 use crate::store::driver::millis::{delay_millis, from_millis};
+use crate::store::driver::query::queries;
 use crate::store::{ConsumerList, RunningMessage, Session, SqlResult, Store, Value, own_lane};
 
 /// A longer delay is checked for a rate limit. So a consumer that keeps up costs no further statements.
@@ -13,6 +14,15 @@ const RATE_CHECK_MILLIS: i64 = 10_000;
 
 /// Delays. Consumers have their stored names.
 impl Store {
+    queries! {
+        /// The minutes since 1970 from `first` on, each with a consumer and its longest delay in milliseconds.
+        pub(crate) fn past_delays(first: i64) -> Vec<(i64, String, i64)> = delay_history.all;
+
+        /// The row of `delay_absent.sql`.
+        pub(crate) fn absence(consumer: &str, event_types: &[&str], up_to: i64)
+            -> (Option<i64>, Option<i64>, Option<i64>) = delay_absent.one;
+    }
+
     /// Stores the samples of an instance: a consumer, its delay at the broker, and that of its parked messages.
     pub(crate) async fn store_delays(
         &self,
@@ -46,15 +56,6 @@ impl Store {
             .into_iter()
             .map(|(name, millis)| (name, from_millis(millis)))
             .collect())
-    }
-
-    /// The minutes since 1970 from `first` on, each with a consumer and its longest delay in milliseconds.
-    pub(crate) async fn past_delays(
-        &self,
-        connection: &mut dyn Session,
-        first: i64,
-    ) -> SqlResult<Vec<(i64, String, i64)>> {
-        self.sql.delay_history.bind(first).all(connection).await
     }
 
     /// How long the oldest parked message of a consumer has waited, without intended waits, those for an operator, and jobs
@@ -92,17 +93,5 @@ impl Store {
             millis = query(true).one(connection).await?;
         }
         Ok(from_millis(millis.unwrap_or_default()))
-    }
-
-    /// The row of `delay_absent.sql`.
-    pub(crate) async fn absence(
-        &self,
-        connection: &mut dyn Session,
-        consumer: &str,
-        event_types: &[&str],
-        up_to: i64,
-    ) -> SqlResult<(Option<i64>, Option<i64>, Option<i64>)> {
-        let query = self.sql.delay_absent.bind(consumer);
-        query.bind(event_types).bind(up_to).one(connection).await
     }
 }

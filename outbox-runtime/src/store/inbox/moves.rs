@@ -5,7 +5,7 @@
 
 use time::OffsetDateTime;
 
-use crate::store::driver::query::Statement;
+use crate::store::driver::query::{Statement, queries};
 use crate::store::driver::row::from_row;
 use crate::store::driver::statement::Statements;
 use crate::store::{SEEN_INTERVAL, Session, SqlResult, Store};
@@ -50,6 +50,11 @@ impl MovedPart {
 }
 
 impl Store {
+    queries! {
+        /// Whether a consumer is new in this service, and no move has brought its keys.
+        pub(crate) fn is_unmoved(consumer: &str) -> bool = move_missing.one;
+    }
+
     /// `began` and `begins` are when the old and the new service added the consumer to their other ones.
     pub(crate) async fn move_state(
         &self,
@@ -94,15 +99,5 @@ impl Store {
     ) -> SqlResult<()> {
         let [_, write] = part.0(&self.sql);
         write.bind(consumer).bind(json).run(connection).await
-    }
-
-    /// Whether a consumer is new in this service, and no move has brought its keys.
-    pub(crate) async fn is_unmoved(
-        &self,
-        connection: &mut dyn Session,
-        consumer: &str,
-    ) -> SqlResult<bool> {
-        let query = self.sql.move_missing.bind(consumer);
-        query.one(connection).await
     }
 }

@@ -2,6 +2,7 @@
 
 use time::OffsetDateTime;
 
+use crate::store::driver::query::queries;
 use crate::store::marks::ConsumerMark;
 use crate::store::{NoteRow, Session, SqlResult, Store, own_lane};
 
@@ -28,9 +29,12 @@ pub(crate) type PauseInstance = (String, bool);
 
 /// Pauses. A transaction that adds or ends one begins with [`change_list`](Self::change_list).
 impl Store {
-    /// Locks the list of consumers, and gives it the next number, so that all instances read it again.
-    pub(crate) async fn change_list(&self, connection: &mut dyn Session) -> SqlResult<()> {
-        self.sql.consumers_change.query().run(connection).await
+    queries! {
+        /// Locks the list of consumers, and gives it the next number, so that all instances read it again.
+        pub(crate) fn change_list() -> () = consumers_change.run;
+
+        /// The running instances that have a consumer. `pause` is the id of its pause.
+        pub(crate) fn instances_of(consumer: &str, pause: Option<i64>) -> Vec<PauseInstance> = pause_instances.all;
     }
 
     /// Pauses a consumer that has no pause.
@@ -61,16 +65,5 @@ impl Store {
             .bind(pause.since)
             .bind(&lane_prefix);
         query.run(connection).await
-    }
-
-    /// The running instances that have a consumer. `pause` is the id of its pause.
-    pub(crate) async fn instances_of(
-        &self,
-        connection: &mut dyn Session,
-        consumer: &str,
-        pause: Option<i64>,
-    ) -> SqlResult<Vec<PauseInstance>> {
-        let query = self.sql.pause_instances.bind(consumer).bind(pause);
-        query.all(connection).await
     }
 }

@@ -5,6 +5,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::domain::{Content, Metadata};
+use crate::store::driver::query::queries;
 use crate::store::driver::row::from_row;
 use crate::store::{
     Dialect, Error, Session, SqlResult, Store, TakenMessage, TypedStore, delay_millis,
@@ -127,6 +128,21 @@ pub trait InboxStore: Dialect {
 
 /// The inbox.
 impl Store {
+    queries! {
+        /// Whether a consumer has handled a message under any key, or its duplicate under `own_key`.
+        pub(crate) fn has_own_row(consumer: &str, own_key: &str, message_id: Uuid) -> bool = inbox_key_use.one;
+
+        /// Returns those of the keys that are in the inbox.
+        pub(crate) fn key_owners(consumer: &str, keys: &[String]) -> Vec<KeyOwner> = inbox_key_owner.all;
+
+        /// Returns what the inbox knows about a message without a key: until when retention has removed keys, and whether an
+        /// operator has discarded the message.
+        pub(crate) fn traces(consumer: &str, message_id: Uuid) -> (Option<OffsetDateTime>, bool) = inbox_traces.one;
+
+        /// Removes an inbox row that this transaction has inserted.
+        pub(crate) fn release_key(consumer: &str, idempotency_key: &str) -> () = inbox_release.run;
+    }
+
     /// Returns the message for which a committed transaction has stored the key, and whether the next statement of this
     /// transaction will see newer commits. Without a key, a cancelled or discarded message gets its own id. Does not write
     /// or wait.
@@ -146,29 +162,6 @@ impl Store {
             .one(connection)
             .await
             .map_err(Error::database(RESERVING))
-    }
-
-    /// Whether a consumer has handled a message under any key, or its duplicate under `own_key`.
-    pub(crate) async fn has_own_row(
-        &self,
-        connection: &mut dyn Session,
-        consumer: &str,
-        own_key: &str,
-        message_id: Uuid,
-    ) -> SqlResult<bool> {
-        let query = self.sql.inbox_key_use.bind(consumer).bind(own_key);
-        query.bind(message_id).one(connection).await
-    }
-
-    /// Returns those of the keys that are in the inbox.
-    pub(crate) async fn key_owners(
-        &self,
-        connection: &mut dyn Session,
-        consumer: &str,
-        keys: &[String],
-    ) -> SqlResult<Vec<KeyOwner>> {
-        let query = self.sql.inbox_key_owner.bind(consumer).bind(keys);
-        query.all(connection).await
     }
 
     /// Records a step of an attempt.
@@ -200,18 +193,6 @@ impl Store {
         })
     }
 
-    /// Returns what the inbox knows about a message without a key: until when retention has removed keys, and whether an
-    /// operator has discarded the message.
-    pub(crate) async fn traces(
-        &self,
-        connection: &mut dyn Session,
-        consumer: &str,
-        message_id: Uuid,
-    ) -> SqlResult<(Option<OffsetDateTime>, bool)> {
-        let query = self.sql.inbox_traces.bind(consumer).bind(message_id);
-        query.one(connection).await
-    }
-
     /// Returns the ids of the events that a consumer lacks, although it has handled a later one of their aggregate. The
     /// keys in `reserved` don't count as handled.
     pub(crate) async fn overtaken(
@@ -226,17 +207,6 @@ impl Store {
             .bind(event_type)
             .bind(crate::store::MAX_COUNTED_EVENTS);
         query.bind(reserved).all(connection).await
-    }
-
-    /// Removes an inbox row that this transaction has inserted.
-    pub(crate) async fn release_key(
-        &self,
-        connection: &mut dyn Session,
-        consumer: &str,
-        idempotency_key: &str,
-    ) -> SqlResult<()> {
-        let query = self.sql.inbox_release.bind(consumer).bind(idempotency_key);
-        query.run(connection).await
     }
 }
 

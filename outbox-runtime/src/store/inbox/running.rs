@@ -7,6 +7,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::domain::MessageId;
+use crate::store::driver::query::queries;
 use crate::store::driver::row::from_row;
 use crate::store::{Session, SqlResult, Store};
 
@@ -52,11 +53,8 @@ impl RunningMessage {
 
 /// Running messages. Consumers have their stored names.
 impl Store {
-    pub(crate) async fn running_messages(
-        &self,
-        connection: &mut dyn Session,
-    ) -> SqlResult<Vec<RunningMessage>> {
-        self.sql.running_read.query().all(connection).await
+    queries! {
+        pub(crate) fn running_messages() -> Vec<RunningMessage> = running_read.all;
     }
 
     /// Replaces the rows of an instance. Each message has the time of its event, unless it is parked.

@@ -5,6 +5,7 @@ use std::time::Duration;
 use time::OffsetDateTime;
 
 use crate::domain::Metadata;
+use crate::store::driver::query::queries;
 use crate::store::driver::row::from_row;
 use crate::store::{MAX_UNSEEN, Session, SqlResult, Store};
 
@@ -20,6 +21,11 @@ pub(crate) struct UnannouncedRow {
 }
 
 impl Store {
+    queries! {
+        /// Returns the number of deleted rows.
+        pub(crate) fn remove_unannounced(ids: &[i64]) -> u64 = unannounced_remove.count_changes;
+    }
+
     /// Adds a row for events that this process has raised for the time `age`.
     pub(crate) async fn add_unannounced(
         &self,
@@ -55,16 +61,6 @@ impl Store {
         let query = query.bind(of.sequence).bind(event.occurred_at);
         let row: Option<bool> = query.optional(connection).await?;
         Ok(row.is_some())
-    }
-
-    /// Returns the number of deleted rows.
-    pub(crate) async fn remove_unannounced(
-        &self,
-        connection: &mut dyn Session,
-        ids: &[i64],
-    ) -> SqlResult<u64> {
-        let query = self.sql.unannounced_remove.bind(ids);
-        query.count_changes(connection).await
     }
 }
 

@@ -1,5 +1,6 @@
 use std::collections::BTreeMap;
 
+use crate::store::driver::query::queries;
 use crate::store::driver::row::from_row;
 use crate::store::{Session, SqlResult, Store, Value};
 
@@ -29,6 +30,12 @@ pub(crate) struct JournalInterval {
 
 /// Reads the past from the outbox and the journal, with their primary keys.
 impl Store {
+    queries! {
+        /// The rows of `activity_handled.sql`.
+        pub(crate) fn handled_in_intervals(ends: &[i64], length: i64, most: i64) -> Vec<(i64, String, i64, i64)>
+            = activity_handled.all;
+    }
+
     /// Returns, for each id that has such a row, the row's id and its time in Unix milliseconds.
     pub(crate) async fn probe(
         &self,
@@ -82,18 +89,6 @@ impl Store {
                 }
             }
         }
-    }
-
-    /// The rows of `activity_handled.sql`.
-    pub(crate) async fn handled_in_intervals(
-        &self,
-        connection: &mut dyn Session,
-        ends: &[i64],
-        length: i64,
-        most: i64,
-    ) -> SqlResult<Vec<(i64, String, i64, i64)>> {
-        let query = self.sql.activity_handled.bind(ends).bind(length);
-        query.bind(most).all(connection).await
     }
 
     /// Describes intervals of the journal. Each is the id before its first entry, and its last id.

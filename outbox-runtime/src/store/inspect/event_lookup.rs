@@ -1,5 +1,6 @@
 use uuid::Uuid;
 
+use crate::store::driver::query::queries;
 use crate::store::{FlowEvent, Session, SqlResult, Store, Value};
 
 /// What events must have. `None` matches all.
@@ -72,6 +73,11 @@ impl EventSource {
 
 /// Searches events for operators. It only reads.
 impl Store {
+    queries! {
+        /// Returns events without their payloads, the highest id first.
+        pub(crate) fn event_rows(is_scheduled: bool, ids: &[i64]) -> Vec<FlowEvent> = event_rows.all;
+    }
+
     /// Returns the ids of candidates, the highest first.
     pub(crate) async fn event_ids(
         &self,
@@ -91,17 +97,6 @@ impl Store {
             .bind(conditions.message_id);
         // A generic plan has the cost of all branches, and would be compiled for each call.
         query.uncached().all(connection).await
-    }
-
-    /// Returns events without their payloads, the highest id first.
-    pub(crate) async fn event_rows(
-        &self,
-        connection: &mut dyn Session,
-        is_scheduled: bool,
-        ids: &[i64],
-    ) -> SqlResult<Vec<FlowEvent>> {
-        let query = self.sql.event_rows.bind(is_scheduled).bind(ids);
-        query.all(connection).await
     }
 
     /// Returns the statement that creates the optional index for `source`; `None` if the index exists.

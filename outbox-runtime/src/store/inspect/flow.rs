@@ -6,6 +6,7 @@ use uuid::Uuid;
 
 use crate::domain::{MessageId, Shard, shard_of};
 use crate::store::driver::millis::{from_millis, time_of_millis};
+use crate::store::driver::query::queries;
 use crate::store::driver::row::{FromRow, RowReader, from_row};
 use crate::store::log::stored_message::read_headers;
 use crate::store::{CallRow, OperatorNote, Session, SqlResult, Store};
@@ -66,14 +67,21 @@ pub(crate) struct Subscription {
 
 /// Follows events from the outbox to the inbox. It only reads.
 impl Store {
-    /// Returns up to 501 events and 501 scheduled events with this correlation id.
-    pub(crate) async fn correlated_events(
-        &self,
-        connection: &mut dyn Session,
-        correlation_id: &str,
-    ) -> SqlResult<Vec<FlowEvent>> {
-        let query = self.sql.flow_correlated.bind(correlation_id);
-        query.all(connection).await
+    queries! {
+        /// Returns up to 501 events and 501 scheduled events with this correlation id.
+        pub(crate) fn correlated_events(correlation_id: &str) -> Vec<FlowEvent> = flow_correlated.all;
+
+        /// Returns those of the correlation ids that have a parked or a discarded message.
+        pub(crate) fn processes_with_parked(ids: &[String]) -> Vec<String> = flow_parked.all;
+
+        /// Returns the requeues and discards of these messages, the oldest first.
+        pub(crate) fn notes_of_messages(ids: &[Uuid]) -> Vec<MessageNote> = flow_notes.all;
+
+        /// Returns the consumers with their event types, without ended ones.
+        pub(crate) fn subscriptions() -> Vec<Subscription> = flow_subscriptions.all;
+
+        /// Returns the external calls of these messages.
+        pub(crate) fn calls_of_messages(ids: &[Uuid]) -> Vec<CallRow> = flow_calls.all;
     }
 
     /// Like [`correlated_events`](Self::correlated_events), for the events with this aggregate id, with one of these
@@ -135,24 +143,6 @@ impl Store {
         Ok(all)
     }
 
-    /// Returns those of the correlation ids that have a parked or a discarded message.
-    pub(crate) async fn processes_with_parked(
-        &self,
-        connection: &mut dyn Session,
-        ids: &[String],
-    ) -> SqlResult<Vec<String>> {
-        self.sql.flow_parked.bind(ids).all(connection).await
-    }
-
-    /// Returns the requeues and discards of these messages, the oldest first.
-    pub(crate) async fn notes_of_messages(
-        &self,
-        connection: &mut dyn Session,
-        ids: &[Uuid],
-    ) -> SqlResult<Vec<MessageNote>> {
-        self.sql.flow_notes.bind(ids).all(connection).await
-    }
-
     /// Returns the schema version, the headers and the payload of an event.
     pub(crate) async fn event_content(
         &self,
@@ -161,24 +151,6 @@ impl Store {
     ) -> SqlResult<Option<(i64, Option<String>, String)>> {
         let query = self.sql.event_content.bind(event.due_at.is_some());
         query.bind(event.position).optional(connection).await
-    }
-
-    /// Returns the consumers with their event types, without ended ones.
-    pub(crate) async fn subscriptions(
-        &self,
-        connection: &mut dyn Session,
-    ) -> SqlResult<Vec<Subscription>> {
-        self.sql.flow_subscriptions.query().all(connection).await
-    }
-
-    /// Returns the external calls of these messages.
-    pub(crate) async fn calls_of_messages(
-        &self,
-        connection: &mut dyn Session,
-        ids: &[Uuid],
-    ) -> SqlResult<Vec<CallRow>> {
-        let query = self.sql.flow_calls.bind(ids);
-        query.all(connection).await
     }
 }
 

@@ -4,6 +4,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::store::commit::write::headers_json;
+use crate::store::driver::query::queries;
 use crate::store::driver::row::from_row;
 use crate::store::{NoteRow, Session, SqlResult, Store};
 
@@ -74,9 +75,9 @@ pub(crate) struct EventsToCopy<'a> {
 
 /// Adds events to the outbox again.
 impl Store {
-    /// Returns the ids of the oldest and the newest event, or 0.
-    pub(crate) async fn event_range(&self, connection: &mut dyn Session) -> SqlResult<(i64, i64)> {
-        self.sql.republish_range.query().one(connection).await
+    queries! {
+        /// Returns the ids of the oldest and the newest event, or 0.
+        pub(crate) fn event_range() -> (i64, i64) = republish_range.one;
     }
 
     /// Returns events in their order. Republished copies are left out.

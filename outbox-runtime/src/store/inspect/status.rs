@@ -2,6 +2,7 @@ use std::time::Duration;
 
 use uuid::Uuid;
 
+use crate::store::driver::query::queries;
 use crate::store::driver::row::from_row;
 use crate::store::upkeep::migration::creating_sql;
 use crate::store::{MigrationStore, Names, Session, SqlResult, Store, delay_millis};
@@ -92,12 +93,21 @@ from_row!(FindingRow {
 
 /// The state of a service and of its database, for operators. No method writes or locks rows.
 impl Store {
-    /// The database's version, and its time in milliseconds since 1970.
-    pub(crate) async fn server_info(
-        &self,
-        connection: &mut dyn Session,
-    ) -> SqlResult<(String, i64)> {
-        self.sql.server_info.query().one(connection).await
+    queries! {
+        /// The database's version, and its time in milliseconds since 1970.
+        pub(crate) fn server_info() -> (String, i64) = server_info.one;
+
+        /// Whether a service has ever used the tables.
+        pub(crate) fn is_used() -> bool = service_used.one;
+
+        /// The standbys that hold an old snapshot.
+        pub(crate) fn check_standbys() -> Vec<FindingRow> = check_standbys.all;
+
+        /// The leases of relays and consumers.
+        pub(crate) fn list_instances() -> Vec<InstanceRow> = status_instances.all;
+
+        /// All shards.
+        pub(crate) fn list_shards() -> Vec<ShardRow> = status_shards.all;
     }
 
     /// The names under which the service has used its tables: its group, and that in its newest event.
@@ -110,11 +120,6 @@ impl Store {
         Ok(group.into_iter().chain(producer).collect())
     }
 
-    /// Whether a service has ever used the tables.
-    pub(crate) async fn is_used(&self, connection: &mut dyn Session) -> SqlResult<bool> {
-        self.sql.service_used.query().one(connection).await
-    }
-
     /// The schema and the prefix of each other outbox, and whether a usual mistake in a URL explains the difference.
     pub(crate) async fn other_outboxes(
         &self,
@@ -122,30 +127,6 @@ impl Store {
     ) -> SqlResult<Vec<(Option<String>, String, bool)>> {
         let query = self.sql.other_outboxes.bind(self.names.schema());
         query.bind(self.names.prefix()).all(connection).await
-    }
-
-    /// The standbys that hold an old snapshot.
-    pub(crate) async fn check_standbys(
-        &self,
-        connection: &mut dyn Session,
-    ) -> SqlResult<Vec<FindingRow>> {
-        self.sql.check_standbys.query().all(connection).await
-    }
-
-    /// The leases of relays and consumers.
-    pub(crate) async fn list_instances(
-        &self,
-        connection: &mut dyn Session,
-    ) -> SqlResult<Vec<InstanceRow>> {
-        self.sql.status_instances.query().all(connection).await
-    }
-
-    /// All shards.
-    pub(crate) async fn list_shards(
-        &self,
-        connection: &mut dyn Session,
-    ) -> SqlResult<Vec<ShardRow>> {
-        self.sql.status_shards.query().all(connection).await
     }
 
     /// The messages that were recently published and handled.

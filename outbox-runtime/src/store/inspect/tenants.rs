@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::domain::{SCHEDULE_TYPE, Tenants};
+use crate::store::driver::query::queries;
 use crate::store::driver::row::from_row;
 use crate::store::log::stored_message::read_headers;
 use crate::store::{Session, SqlResult, Store, unless_denied};
@@ -19,6 +20,11 @@ struct ParkedHeaders {
 }
 
 impl Store {
+    queries! {
+        /// Whether a row can have a key that depends on the declaration of tenants.
+        pub(crate) fn has_keys() -> bool = tenant_has_keys.one;
+    }
+
     /// The header and the default tenant. `None` if no app has stored them, or if the role can't read them.
     pub(crate) async fn stored_tenants(
         &self,
@@ -39,11 +45,6 @@ impl Store {
     ) -> SqlResult<()> {
         let query = self.sql.tenancy_store.bind(&tenants.header);
         query.bind(&tenants.default).run(connection).await
-    }
-
-    /// Whether a row can have a key that depends on the declaration of tenants.
-    pub(crate) async fn has_keys(&self, connection: &mut dyn Session) -> SqlResult<bool> {
-        self.sql.tenant_has_keys.query().one(connection).await
     }
 
     /// The tenants of the newest events.

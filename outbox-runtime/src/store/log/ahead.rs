@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
+use crate::store::driver::query::queries;
 use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::{Anchor, Session, SqlResult, Store, Value};
 
@@ -183,14 +184,9 @@ impl UnreadEvents {
 
 /// These need the migration of the subscriptions.
 impl Store {
-    /// Empty if the group does not read the outbox.
-    pub(crate) async fn consumer_positions(
-        &self,
-        connection: &mut dyn Session,
-        group: &str,
-    ) -> SqlResult<Vec<PartitionPositions>> {
-        let query = self.sql.subscription_positions.bind(group);
-        query.all(connection).await
+    queries! {
+        /// Empty if the group does not read the outbox.
+        pub(crate) fn consumer_positions(group: &str) -> Vec<PartitionPositions> = subscription_positions.all;
     }
 
     /// The transaction must have locked these partitions. Without any, it runs no statement.

@@ -7,8 +7,9 @@ use uuid::Uuid;
 use super::stored_message::LogContent;
 use super::writers::{Snapshot, Writers};
 use crate::domain::{SHARDS, Shard};
+use crate::store::driver::query::queries;
 use crate::store::driver::row::{FromRow, RowReader};
-use crate::store::{Anchor, Dialect, Error, Names, Session, Signals, SqlResult, Store, TypedStore};
+use crate::store::{Anchor, Dialect, Error, Names, Signals, SqlResult, Store, TypedStore};
 
 /// A set of shards.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -378,9 +379,8 @@ pub trait RelayStore: Dialect {
 }
 
 impl Store {
-    /// Counts up to `most` events above the lowest position, without locks.
-    pub async fn backlog(&self, connection: &mut dyn Session, most: u32) -> SqlResult<Backlog> {
-        let query = self.sql.backlog.bind(most);
-        query.one(connection).await
+    queries! {
+        /// Counts up to `most` events above the lowest position, without locks.
+        pub fn backlog(most: u32) -> Backlog = backlog.one;
     }
 }

@@ -8,6 +8,7 @@ use uuid::Uuid;
 
 use crate::domain::Shard;
 use crate::store::driver::millis::from_millis;
+use crate::store::driver::query::queries;
 use crate::store::driver::row::{FromRow, RowReader, from_row};
 use crate::store::inspect::status::FindingRow;
 use crate::store::{Dialect, ReaderName, Session, SqlResult, Store, TypedStore, Value};
@@ -201,6 +202,31 @@ pub trait RestoreStore: Dialect {
 
 /// The history of the database, and incidents.
 impl Store {
+    queries! {
+        /// Raises [`StoredAnchor::lowest_id`] after events were removed.
+        pub(crate) fn store_lowest_id() -> () = log_trimmed.run;
+
+        /// Returns the number of events above `after`, and the highest id. With `find_old`, also the id before the first event
+        /// that occurred after the last position was stored.
+        pub(crate) fn doubtful_events(after: i64, find_old: bool) -> (i64, i64, Option<i64>) = log_doubtful.one;
+
+        /// Returns the rows of all kinds.
+        pub(crate) fn read_incidents() -> Vec<IncidentRow> = incident_read.all;
+
+        /// Opens an incident, unless one of its kind is open.
+        pub(crate) fn open_incident(kind: &str, detail: &str) -> () = incident_open.run;
+
+        /// Removes the row of a kind.
+        pub(crate) fn close_incident(kind: &str) -> () = incident_close.run;
+
+        /// Stores [`IncidentRow::last_seen`].
+        pub(crate) fn store_last_seen(kind: &str, last_seen: &str) -> () = incident_see.run;
+
+        /// Returns when the consumer group was registered, which identifies the inbox, and the current time. Both are in
+        /// Unix microseconds.
+        pub(crate) fn inbox_times() -> (i64, i64) = inbox_times.one;
+    }
+
     /// Compares the positions with the outbox. With an anchor, it fails on a standby.
     pub(crate) async fn log_state(
         &self,
@@ -229,11 +255,6 @@ impl Store {
         })
     }
 
-    /// Raises [`StoredAnchor::lowest_id`] after events were removed.
-    pub(crate) async fn store_lowest_id(&self, connection: &mut dyn Session) -> SqlResult<()> {
-        self.sql.log_trimmed.query().run(connection).await
-    }
-
     /// Lowers the positions of locked shards and of subscriptions to `after`, and makes their owners acquire them again.
     pub(crate) async fn rewind(&self, connection: &mut dyn Session, after: i64) -> SqlResult<()> {
         let query = self.sql.log_rewind.bind(after);
@@ -243,64 +264,6 @@ impl Store {
             query.run(connection).await?;
         }
         Ok(())
-    }
-
-    /// Returns the number of events above `after`, and the highest id. With `find_old`, also the id before the first event
-    /// that occurred after the last position was stored.
-    pub(crate) async fn doubtful_events(
-        &self,
-        connection: &mut dyn Session,
-        after: i64,
-        find_old: bool,
-    ) -> SqlResult<(i64, i64, Option<i64>)> {
-        let query = self.sql.log_doubtful.bind(after).bind(find_old);
-        query.one(connection).await
-    }
-
-    /// Returns the rows of all kinds.
-    pub(crate) async fn read_incidents(
-        &self,
-        connection: &mut dyn Session,
-    ) -> SqlResult<Vec<IncidentRow>> {
-        self.sql.incident_read.query().all(connection).await
-    }
-
-    /// Opens an incident, unless one of its kind is open.
-    pub(crate) async fn open_incident(
-        &self,
-        connection: &mut dyn Session,
-        kind: &str,
-        detail: &str,
-    ) -> SqlResult<()> {
-        let query = self.sql.incident_open.bind(kind).bind(detail);
-        query.run(connection).await
-    }
-
-    /// Removes the row of a kind.
-    pub(crate) async fn close_incident(
-        &self,
-        connection: &mut dyn Session,
-        kind: &str,
-    ) -> SqlResult<()> {
-        let query = self.sql.incident_close.bind(kind);
-        query.run(connection).await
-    }
-
-    /// Stores [`IncidentRow::last_seen`].
-    pub(crate) async fn store_last_seen(
-        &self,
-        connection: &mut dyn Session,
-        kind: &str,
-        last_seen: &str,
-    ) -> SqlResult<()> {
-        let query = self.sql.incident_see.bind(kind).bind(last_seen);
-        query.run(connection).await
-    }
-
-    /// Returns when the consumer group was registered, which identifies the inbox, and the current time. Both are in
-    /// Unix microseconds.
-    pub(crate) async fn inbox_times(&self, connection: &mut dyn Session) -> SqlResult<(i64, i64)> {
-        self.sql.inbox_times.query().one(connection).await
     }
 
     /// Returns how many of the commits the database lacks, and the part of its identity that a restore changes.

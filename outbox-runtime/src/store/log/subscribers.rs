@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use uuid::Uuid;
 
+use crate::store::driver::query::queries;
 use crate::store::driver::row::from_row;
 use crate::store::{Session, SqlResult, Store, Value};
 
@@ -58,19 +59,11 @@ from_row!(|row| RelayRow {
 });
 
 impl Store {
-    /// The event types of the own inbox, and those of the recorded groups.
-    pub(crate) async fn subscribers(
-        &self,
-        connection: &mut dyn Session,
-    ) -> SqlResult<Vec<SubscriberRow>> {
-        self.sql.subscribers_read.query().all(connection).await
-    }
+    queries! {
+        /// The event types of the own inbox, and those of the recorded groups.
+        pub(crate) fn subscribers() -> Vec<SubscriberRow> = subscribers_read.all;
 
-    pub(crate) async fn running_relays(
-        &self,
-        connection: &mut dyn Session,
-    ) -> SqlResult<Vec<RelayRow>> {
-        self.sql.subscribers_relays.query().all(connection).await
+        pub(crate) fn running_relays() -> Vec<RelayRow> = subscribers_relays.all;
     }
 
     /// Records that a group of another service wants these event types.

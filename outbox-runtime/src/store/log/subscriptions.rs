@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use crate::domain::{SHARDS, Shard};
-use crate::store::driver::query::{Query, Statement};
+use crate::store::driver::query::{Query, Statement, queries};
 use crate::store::driver::row::{FromRow, RowReader, from_row};
 use crate::store::{
     Ahead, Anchor, PartitionPositions, Session, ShardSet, ShardState, SqlResult, Store, Value,
@@ -99,25 +99,27 @@ pub(crate) struct Progress {
 pub(crate) type ReaderRow = (ReaderName, bool, i64, Option<i64>);
 
 impl Store {
-    /// Whether a `DatabaseBroker` has ever read this outbox. Until then, a role needs no privileges on the subscriptions.
-    ///
-    /// On MySQL, it needs one on `outbox_start`. A caller must not ignore that error if a reader could lose events.
-    pub(crate) async fn has_subscriptions(&self, connection: &mut dyn Session) -> SqlResult<bool> {
-        self.sql.subscription_used.query().one(connection).await
-    }
+    queries! {
+        /// Whether a `DatabaseBroker` has ever read this outbox. Until then, a role needs no privileges on the subscriptions.
+        ///
+        /// On MySQL, it needs one on `outbox_start`. A caller must not ignore that error if a reader could lose events.
+        pub(crate) fn has_subscriptions() -> bool = subscription_used.one;
 
-    /// Stores where new groups start, unless that is known. Returns `false` if parked events of the relay prevent it.
-    pub(crate) async fn store_start(&self, connection: &mut dyn Session) -> SqlResult<bool> {
-        self.sql.subscription_start.query().one(connection).await
-    }
+        /// Stores where new groups start, unless that is known. Returns `false` if parked events of the relay prevent it.
+        pub(crate) fn store_start() -> bool = subscription_start.one;
 
-    /// Records the first event, for [`has_whole_history`](Self::has_whole_history).
-    pub(crate) async fn store_first_id(&self, connection: &mut dyn Session) -> SqlResult<()> {
-        self.sql.subscription_first.query().run(connection).await
-    }
+        /// Records the first event, for [`has_whole_history`](Self::has_whole_history).
+        pub(crate) fn store_first_id() -> () = subscription_first.run;
 
-    pub(crate) async fn has_whole_history(&self, connection: &mut dyn Session) -> SqlResult<bool> {
-        self.sql.subscription_complete.query().one(connection).await
+        pub(crate) fn has_whole_history() -> bool = subscription_complete.one;
+
+        /// The consumers of a group that read or have read the history, and an empty name for the group.
+        pub(crate) fn readers_of_group(group: &str) -> Vec<String> = subscription_consumers.all;
+
+        pub(crate) fn last_event_id() -> i64 = event_last_id.one;
+
+        /// Returns each partition with the lowest position of the groups, and of all readers. `group` selects one.
+        pub(crate) fn lowest_positions(group: Option<&str>) -> Vec<(i16, Option<i64>, i64)> = subscription_lowest.all;
     }
 
     /// Adds a reader, unless it is known.
@@ -128,20 +130,6 @@ impl Store {
     ) -> SqlResult<()> {
         let query = name.query(&self.sql.subscription_add);
         query.run(connection).await
-    }
-
-    /// The consumers of a group that read or have read the history, and an empty name for the group.
-    pub(crate) async fn readers_of_group(
-        &self,
-        connection: &mut dyn Session,
-        group: &str,
-    ) -> SqlResult<Vec<String>> {
-        let query = self.sql.subscription_consumers.bind(group);
-        query.all(connection).await
-    }
-
-    pub(crate) async fn last_event_id(&self, connection: &mut dyn Session) -> SqlResult<i64> {
-        self.sql.event_last_id.query().one(connection).await
     }
 
     pub(crate) async fn lock_partitions(
@@ -238,19 +226,6 @@ impl Store {
     ) -> SqlResult<bool> {
         let query = name.query(&self.sql.subscription_joined);
         Ok(query.one::<i64>(connection).await? == i64::from(PARTITIONS))
-    }
-
-    /// Returns each partition with the lowest position of the groups, and of all readers. `group` selects one.
-    pub(crate) async fn lowest_positions(
-        &self,
-        connection: &mut dyn Session,
-        group: Option<&str>,
-    ) -> SqlResult<Vec<(i16, Option<i64>, i64)>> {
-        self.sql
-            .subscription_lowest
-            .bind(group)
-            .all(connection)
-            .await
     }
 
     /// Counts the events above the positions of a group among `most` rows. If there are more rows, it is at least 1.

@@ -8,7 +8,7 @@ use super::message::{
     FailedAttempt, OpenCall, OperatorAction, OperatorNote, ParkedContent, ParkedId, ParkedMessage,
 };
 use crate::domain::MessageId;
-use crate::store::driver::query::{Query, Statement};
+use crate::store::driver::query::{Query, Statement, queries};
 use crate::store::driver::row::{Column, FromRow, Row, RowReader, from_row};
 use crate::store::{
     CauseId, Criteria, Dialect, FailureCode, JobCondition, JobRef, NoteRow, ParkReason,
@@ -58,12 +58,16 @@ pub trait DeadLetterStore: Dialect {
 
 /// Parked messages for operators.
 impl Store {
-    /// Reads the database's clock.
-    pub(crate) async fn current_time(
-        &self,
-        connection: &mut dyn Session,
-    ) -> SqlResult<OffsetDateTime> {
-        self.sql.now.query().one(connection).await
+    queries! {
+        /// Reads the database's clock.
+        pub(crate) fn current_time() -> OffsetDateTime = now.one;
+
+        /// Returns the last note of each run, newest first.
+        pub(crate) fn audit_runs(since: OffsetDateTime, operator: Option<&str>, limit: u32) -> Vec<RunColumns>
+            = audit_runs.all;
+
+        /// Returns id, name and idempotency key of the calls that a run has settled.
+        pub(crate) fn audit_calls(run: Uuid) -> Vec<(i64, String, String)> = audit_calls.all;
     }
 
     /// Returns ascending positions above `after`, each with the id of its message. A lane can be empty. A lookup without
@@ -131,18 +135,6 @@ impl Store {
         query.bind(consumer).bind(waits_for).one(connection).await
     }
 
-    /// Returns the last note of each run, newest first.
-    pub(crate) async fn audit_runs(
-        &self,
-        connection: &mut dyn Session,
-        since: OffsetDateTime,
-        operator: Option<&str>,
-        limit: u32,
-    ) -> SqlResult<Vec<RunColumns>> {
-        let query = self.sql.audit_runs.bind(since).bind(operator).bind(limit);
-        query.all(connection).await
-    }
-
     /// Counts the first notes of a run by consumer and event type.
     pub(crate) async fn audit_subjects(
         &self,
@@ -164,15 +156,6 @@ impl Store {
         let query = self.sql.audit_aggregates.bind(run);
         let rows: Vec<(LossyText, LossyText)> = query.all(connection).await?;
         Ok(rows.into_iter().map(|(kind, id)| (kind.0, id.0)).collect())
-    }
-
-    /// Returns id, name and idempotency key of the calls that a run has settled.
-    pub(crate) async fn audit_calls(
-        &self,
-        connection: &mut dyn Session,
-        run: Uuid,
-    ) -> SqlResult<Vec<(i64, String, String)>> {
-        self.sql.audit_calls.bind(run).all(connection).await
     }
 
     /// Returns the kind and the text of the names in recent rows.

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
+use crate::store::driver::query::queries;
 use crate::store::driver::row::from_row;
 use crate::store::{Session, SqlResult, Store};
 
@@ -21,6 +22,15 @@ pub(crate) struct FailureRow {
 
 /// Failures.
 impl Store {
+    queries! {
+        /// The final failures of the last 24 hours, the newest first: id, stored name of the consumer, time and error.
+        pub(crate) fn recent_final_failures(most: u32) -> Vec<(i64, String, OffsetDateTime, String)>
+            = failure_recent.all;
+
+        /// Removes the failures of messages that no longer exist.
+        pub(crate) fn remove_failures() -> () = failure_remove.run;
+    }
+
     /// Records the failure of a dead letter whose lane is locked, and discards it if the failure is final.
     pub(crate) async fn add_failure(
         &self,
@@ -62,21 +72,6 @@ impl Store {
         }
         let query = self.sql.failure_final.bind(ids);
         query.all(connection).await
-    }
-
-    /// The final failures of the last 24 hours, the newest first: id, stored name of the consumer, time and error.
-    pub(crate) async fn recent_final_failures(
-        &self,
-        connection: &mut dyn Session,
-        most: u32,
-    ) -> SqlResult<Vec<(i64, String, OffsetDateTime, String)>> {
-        let query = self.sql.failure_recent.bind(most);
-        query.all(connection).await
-    }
-
-    /// Removes the failures of messages that no longer exist.
-    pub(crate) async fn remove_failures(&self, connection: &mut dyn Session) -> SqlResult<()> {
-        self.sql.failure_remove.query().run(connection).await
     }
 }
 

@@ -32,6 +32,7 @@ use super::{
     Store, TypedStore, Value,
 };
 use crate::domain::Shard;
+use crate::store::driver::query::queries;
 
 /// The number of failed attempts that are stored for each parked message.
 pub(super) const ATTEMPTS_KEPT: i64 = 50;
@@ -124,6 +125,11 @@ pub trait ParkingStore: Dialect {
 
 /// Parked messages.
 impl Store {
+    queries! {
+        /// Deletes published events, by their ids in `outbox_message`. The events behind them are then due.
+        pub(crate) fn remove_published_events(ids: &[i64]) -> () = parked_published.run;
+    }
+
     /// Returns all lanes of these shards that have parked events, each with its shard.
     pub(crate) async fn parked_lanes(
         &self,
@@ -174,16 +180,6 @@ impl Store {
             ),
         ]);
         let query = self.sql.park_events.bind(events);
-        query.run(connection).await
-    }
-
-    /// Deletes published events, by their ids in `outbox_message`. The events behind them are then due.
-    pub(crate) async fn remove_published_events(
-        &self,
-        connection: &mut dyn Session,
-        ids: &[i64],
-    ) -> SqlResult<()> {
-        let query = self.sql.parked_published.bind(ids);
         query.run(connection).await
     }
 

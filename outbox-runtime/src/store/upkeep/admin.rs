@@ -2,11 +2,11 @@ use std::future::Future;
 
 use sqlx::{Database, Pool};
 
+use crate::store::driver::query::queries;
 use crate::store::driver::row::{FromRow, RowReader, from_row};
 use crate::store::mapping::conversion::Conversion;
 use crate::store::{
-    Cause, ChildTable, ColumnMismatch, ColumnType, Error, Session, SqlResult, Store, Table,
-    classify,
+    Cause, ChildTable, ColumnMismatch, ColumnType, Error, SqlResult, Store, Table, classify,
 };
 
 /// A table of the user, as the database describes it.
@@ -286,19 +286,11 @@ pub trait AdminStore: Database {
 }
 
 impl Store {
-    /// The stored routing, as JSON.
-    pub(crate) async fn routing(&self, connection: &mut dyn Session) -> SqlResult<Option<String>> {
-        self.sql.routing_read.query().optional(connection).await
-    }
+    queries! {
+        /// The stored routing, as JSON.
+        pub(crate) fn routing() -> Option<String> = routing_read.optional;
 
-    /// Replaces the routing of a source.
-    pub(crate) async fn store_routing(
-        &self,
-        connection: &mut dyn Session,
-        source: &str,
-        routing: &str,
-    ) -> SqlResult<()> {
-        let query = self.sql.routing_store.bind(source).bind(routing);
-        query.run(connection).await
+        /// Replaces the routing of a source.
+        pub(crate) fn store_routing(source: &str, routing: &str) -> () = routing_store.run;
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use crate::store::driver::query::{Query, Statement};
+use crate::store::driver::query::{Query, Statement, queries};
 use crate::store::{Session, SqlResult, Store, Value, unless_denied};
 
 /// Which keys stay, regardless of their age.
@@ -48,6 +48,11 @@ impl<'a> KeyRange<'a> {
 }
 
 impl Store {
+    queries! {
+        /// Removes those of the cancellations whose keys are gone.
+        pub(crate) fn remove_cancellations(age: Duration) -> () = cancel_remove.run;
+    }
+
     /// The time before which keys are older than `age`, and not among the newest `floor`.
     pub(crate) async fn key_bound(
         &self,
@@ -98,15 +103,6 @@ impl Store {
     ) -> SqlResult<Vec<i64>> {
         let times: Vec<Option<i64>> = self.sql.keys_cancelled.bind(age).all(connection).await?;
         Ok(times.into_iter().flatten().collect())
-    }
-
-    /// Removes those of the cancellations whose keys are gone.
-    pub(crate) async fn remove_cancellations(
-        &self,
-        connection: &mut dyn Session,
-        age: Duration,
-    ) -> SqlResult<()> {
-        self.sql.cancel_remove.bind(age).run(connection).await
     }
 
     /// A role without privileges on the marks has none, so each of its passes reads all old keys.

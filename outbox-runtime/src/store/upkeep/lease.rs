@@ -5,6 +5,7 @@ use uuid::Uuid;
 
 use crate::domain::Shard;
 use crate::store::driver::millis::from_millis;
+use crate::store::driver::query::queries;
 use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::{Dialect, Session, ShardLease, SqlResult, Store, TypedStore, Value};
 
@@ -144,6 +145,17 @@ impl LeaseRequest<'_> {
 
 /// Leases of running instances, with their shards and partitions.
 impl Store {
+    queries! {
+        /// Ends a lease and releases the shards and partitions of its owner.
+        pub(crate) fn end_lease(owner: Uuid) -> () = lease_end.run;
+
+        /// Whether there is a shard without an owner.
+        pub(crate) fn any_shard_free() -> bool = relay_vacant.one;
+
+        /// Acquires up to `most` shards without an owner.
+        pub fn acquire_shards(owner: Uuid, most: usize) -> Vec<ShardLease> = relay_acquire.all;
+    }
+
     /// Begins a lease. Has no effect if the owner has one.
     pub async fn begin_lease(
         &self,
@@ -162,32 +174,6 @@ impl Store {
             .bind(used.map(|used| used.number))
             .bind(used.map(|used| used.handlers.as_slice()));
         query.run(connection).await
-    }
-
-    /// Ends a lease and releases the shards and partitions of its owner.
-    pub(crate) async fn end_lease(
-        &self,
-        connection: &mut dyn Session,
-        owner: Uuid,
-    ) -> SqlResult<()> {
-        let query = self.sql.lease_end.bind(owner);
-        query.run(connection).await
-    }
-
-    /// Whether there is a shard without an owner.
-    pub(crate) async fn any_shard_free(&self, connection: &mut dyn Session) -> SqlResult<bool> {
-        self.sql.relay_vacant.query().one(connection).await
-    }
-
-    /// Acquires up to `most` shards without an owner.
-    pub async fn acquire_shards(
-        &self,
-        connection: &mut dyn Session,
-        owner: Uuid,
-        most: usize,
-    ) -> SqlResult<Vec<ShardLease>> {
-        let query = self.sql.relay_acquire.bind(owner).bind(most);
-        query.all(connection).await
     }
 
     /// Releases shards that the owner still has in the given epochs.

@@ -1,6 +1,7 @@
 //! The stored names of releases, and the rows that a first start compares with them.
 
 use crate::domain::InvalidValue;
+use crate::store::driver::query::queries;
 use crate::store::driver::row::from_row;
 use crate::store::mapping::select_content;
 use crate::store::{AggregateRegistration, Backend, Session, Shape, SqlResult, Store, Table};
@@ -77,12 +78,9 @@ pub(in crate::store) fn named_columns<DB: Backend>() -> Vec<NamedColumn> {
 }
 
 impl Store {
-    /// All rows, the newest first. Only the newest 100, and the newest one of each crate, have their names.
-    pub(crate) async fn releases(
-        &self,
-        connection: &mut dyn Session,
-    ) -> SqlResult<Vec<ReleaseRow>> {
-        self.sql.release_read.query().all(connection).await
+    queries! {
+        /// All rows, the newest first. Only the newest 100, and the newest one of each crate, have their names.
+        pub(crate) fn releases() -> Vec<ReleaseRow> = release_read.all;
     }
 
     pub(crate) async fn add_release(

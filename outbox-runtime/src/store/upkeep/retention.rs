@@ -1,7 +1,7 @@
 use std::future::Future;
 use std::time::Duration;
 
-use crate::store::driver::query::Statement;
+use crate::store::driver::query::{Statement, queries};
 use crate::store::{Dialect, KeyPage, KeyRange, Session, SqlResult, Store, TypedStore};
 
 /// What operators read in place of an error of a discarded message.
@@ -92,6 +92,11 @@ pub trait RetentionStore: Dialect {
 
 /// Finished rows.
 impl Store {
+    queries! {
+        /// The next discarded messages after the id `after` that have a payload, and whose event is older than `age`.
+        pub(crate) fn expired_contents(age: Duration, after: i64, limit: u32) -> Vec<i64> = retention_contents_due.all;
+    }
+
     /// Counts the rows that are older than `age` among the first `ceiling` finished rows.
     pub(crate) async fn count_finished(
         &self,
@@ -114,18 +119,6 @@ impl Store {
             .bind(ceiling)
             .bind(last_id);
         query.one(connection).await
-    }
-
-    /// The next discarded messages after the id `after` that have a payload, and whose event is older than `age`.
-    pub(crate) async fn expired_contents(
-        &self,
-        connection: &mut dyn Session,
-        age: Duration,
-        after: i64,
-        limit: u32,
-    ) -> SqlResult<Vec<i64>> {
-        let query = self.sql.retention_contents_due.bind(age).bind(after);
-        query.bind(limit).all(connection).await
     }
 
     /// Removes the payloads and errors of discarded messages.

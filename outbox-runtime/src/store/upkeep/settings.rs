@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use crate::store::driver::query::queries;
 use crate::store::driver::row::from_row;
 use crate::store::{
     MAX_UNSEEN, SEEN_INTERVAL, Session, SqlResult, Store, from_millis, unless_denied,
@@ -79,6 +80,17 @@ from_row!(|row| RetentionRow {
 });
 
 impl Store {
+    queries! {
+        /// Returns the number of running relays, and of those that take shards.
+        pub(crate) fn count_relays() -> (i64, i64) = broker_relays.one;
+
+        /// Records that the inbox begins to read the outbox of a service, unless that is known.
+        pub(crate) fn add_source(service: &str, last_id: i64) -> () = source_add.run;
+
+        /// The id that [`add_source`](Self::add_source) has stored.
+        pub(crate) fn source_added_at(service: &str) -> Option<i64> = source_read.optional;
+    }
+
     /// Returns each row, and whether an instance still renews it.
     pub(crate) async fn declared_retentions(
         &self,
@@ -96,11 +108,6 @@ impl Store {
         let kind = self.sql.broker_read.query().optional(connection).await;
         let kind: Option<String> = unless_denied(kind)?;
         Ok(kind.as_deref().map(BrokerKind::parse))
-    }
-
-    /// Returns the number of running relays, and of those that take shards.
-    pub(crate) async fn count_relays(&self, connection: &mut dyn Session) -> SqlResult<(i64, i64)> {
-        self.sql.broker_relays.query().one(connection).await
     }
 
     /// Removes an external broker and its routing. The readers that were forgotten after the move return, so that the
@@ -148,26 +155,5 @@ impl Store {
         let replaces = (!kind.is_external()).then(|| seen.unwrap_or(kind).as_str());
         let query = self.sql.broker_store.bind(kind.as_str());
         query.bind(replaces).run(connection).await
-    }
-
-    /// Records that the inbox begins to read the outbox of a service, unless that is known.
-    pub(crate) async fn add_source(
-        &self,
-        connection: &mut dyn Session,
-        service: &str,
-        last_id: i64,
-    ) -> SqlResult<()> {
-        let query = self.sql.source_add.bind(service);
-        query.bind(last_id).run(connection).await
-    }
-
-    /// The id that [`add_source`](Self::add_source) has stored.
-    pub(crate) async fn source_added_at(
-        &self,
-        connection: &mut dyn Session,
-        service: &str,
-    ) -> SqlResult<Option<i64>> {
-        let query = self.sql.source_read.bind(service);
-        query.optional(connection).await
     }
 }

@@ -3,6 +3,7 @@ use std::time::Duration;
 use uuid::Uuid;
 
 use crate::store::driver::millis::MAX_DELAY;
+use crate::store::driver::query::queries;
 use crate::store::{Session, SqlResult, Store};
 
 /// An event that is not published according to the position of its shard: the message id, the run that republished it,
@@ -11,14 +12,12 @@ pub(crate) type PendingEvent = (Uuid, Option<String>, String, Option<String>);
 
 /// The operations of the test kit.
 impl Store {
-    /// Returns up to `most` events that are not published according to the positions of their shards.
-    pub(crate) async fn pending_events(
-        &self,
-        connection: &mut dyn Session,
-        most: i64,
-    ) -> SqlResult<Vec<PendingEvent>> {
-        let query = self.sql.testing_pending_events.bind(most);
-        query.all(connection).await
+    queries! {
+        /// Returns up to `most` events that are not published according to the positions of their shards.
+        pub(crate) fn pending_events(most: i64) -> Vec<PendingEvent> = testing_pending_events.all;
+
+        /// Ends the leases of declared schedules.
+        pub(crate) fn end_declarations() -> () = testing_end_declarations.run;
     }
 
     /// Moves the times of scheduled events, external calls and retries back, as if `time` had passed.
@@ -42,15 +41,6 @@ impl Store {
     ) -> SqlResult<()> {
         let query = self.sql.testing_advance_parked.bind(time.min(MAX_DELAY));
         query.run(connection).await
-    }
-
-    /// Ends the leases of declared schedules.
-    pub(crate) async fn end_declarations(&self, connection: &mut dyn Session) -> SqlResult<()> {
-        self.sql
-            .testing_end_declarations
-            .query()
-            .run(connection)
-            .await
     }
 
     /// Makes all retries due.

@@ -19,11 +19,11 @@ use crate::domain::MessageId;
 use crate::handler::HandlerRegistration;
 use crate::operator::operations::{OperationError, Operations};
 use crate::service::{Service, store_read};
-use crate::store::Session;
 use crate::store::commit::storable;
 use crate::store::{
     Backend, CallRow, CallState, Error, JobCondition, JobRef, Signal, next_call_key,
 };
+use crate::store::{Session, SqlResult};
 use crate::unit_of_work::Outbox;
 
 const MAX_LIMIT: u32 = 1_000;
@@ -332,7 +332,7 @@ impl Service {
         connection: &mut dyn Session,
         after: i64,
         limit: i64,
-    ) -> Result<Vec<UnsettledCall>, sqlx::Error> {
+    ) -> SqlResult<Vec<UnsettledCall>> {
         let rows = self.store.unsettled_calls(connection, after, limit).await?;
         let ids = Vec::from_iter(rows.iter().map(|row| row.id));
         let mut calls = Vec::from_iter(rows.into_iter().map(describe));

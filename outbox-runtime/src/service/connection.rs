@@ -22,7 +22,7 @@ use tokio::time::timeout;
 use super::Service;
 use super::pool_state::{ANSWER_TIMEOUT, PoolState};
 use crate::fault::{self, Point};
-use crate::store::{Begin, Error, PooledSession, Session};
+use crate::store::{Begin, Error, PooledSession, Session, SqlResult};
 
 /// Maximum number of read-only connections that one acquisition closes.
 const MAX_REPLACED: usize = 3;
@@ -60,7 +60,7 @@ impl Connection {
     }
 
     /// Commits the transaction, if there is one.
-    pub(super) async fn commit(mut self) -> Result<(), sqlx::Error> {
+    pub(super) async fn commit(mut self) -> SqlResult<()> {
         if self.has_transaction {
             self.pooled.commit().await?;
             self.has_transaction = false;
@@ -68,7 +68,7 @@ impl Connection {
         Ok(())
     }
 
-    pub(super) async fn rollback(mut self) -> Result<(), sqlx::Error> {
+    pub(super) async fn rollback(mut self) -> SqlResult<()> {
         self.pooled.rollback().await?;
         self.has_transaction = false;
         Ok(())
@@ -140,7 +140,7 @@ impl Service {
     }
 
     /// Returns a read-only connection only if it finds no other.
-    async fn acquire_writable(&self, generation: u64) -> Result<Connection, sqlx::Error> {
+    async fn acquire_writable(&self, generation: u64) -> SqlResult<Connection> {
         let mut replaced = 0;
         loop {
             let mut connection = Connection {

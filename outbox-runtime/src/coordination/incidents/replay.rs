@@ -6,7 +6,7 @@
 use super::{IncidentKind, Resolution};
 use crate::service::Service;
 use crate::store::marks::IncidentMark;
-use crate::store::{Session, stored_texts};
+use crate::store::{Session, SqlResult, stored_texts};
 
 /// A pass of a broker over messages that the group has acknowledged before, by its id of 32 hexadecimal digits.
 #[derive(Debug, Clone, Copy)]
@@ -24,7 +24,7 @@ impl Replay<'_> {
         self,
         service: &Service,
         connection: &mut dyn Session,
-    ) -> Result<u64, sqlx::Error> {
+    ) -> SqlResult<u64> {
         service.store.release_replay(connection, self.0).await
     }
 
@@ -34,7 +34,7 @@ impl Replay<'_> {
         service: &Service,
         connection: &mut dyn Session,
         decision: Resolution,
-    ) -> Result<(), sqlx::Error> {
+    ) -> SqlResult<()> {
         let store = &*service.store;
         store
             .store_mark(connection, IncidentMark::Replay(self.0), decision.as_str())

@@ -10,7 +10,7 @@ use crate::operator::operations::{OperationError, Operations};
 use crate::service::Service;
 use crate::store::{
     Backend, Error, OperatorAction, ParkedDetails, ParkedId, ParkedMessage, ParkedRequest,
-    ParkedState, Session,
+    ParkedState, Session, SqlResult,
 };
 use crate::unit_of_work::Outbox;
 
@@ -253,7 +253,7 @@ impl Operations {
         &self,
         connection: &mut dyn Session,
         id: ParkedId,
-    ) -> Result<Option<ParkedDetails>, sqlx::Error> {
+    ) -> SqlResult<Option<ParkedDetails>> {
         let store = &*self.service.store;
         let number = id.number();
         let any = ParkedFilter::new().states(ParkedState::ALL);

@@ -13,6 +13,7 @@ use crate::operator::operations::OperationError;
 use crate::service::{Service, WriteTransaction, store_read};
 use crate::store::{
     Criteria, Error, OperatorAction, ParkedId, ParkedMessage, ParkedRequest, ParkedState, Signal,
+    SqlResult,
 };
 use crate::unit_of_work::retry;
 
@@ -264,7 +265,7 @@ impl Run {
         &self,
         transaction: &mut WriteTransaction,
         numbers: &[i64],
-    ) -> Result<Vec<Outcome>, sqlx::Error> {
+    ) -> SqlResult<Vec<Outcome>> {
         let store = &*self.service.store;
         let connection = transaction.connection();
         let mut locked = store.lock_parked(connection, numbers).await?;

@@ -9,7 +9,9 @@ use crate::domain::Tenants;
 use crate::operator::operations::OperationError;
 use crate::operator::tenants::no_tenants;
 use crate::service::Service;
-use crate::store::{ConsumerNames, Criteria, Error, ParkedMessage, ParkedRequest, Session, Store};
+use crate::store::{
+    ConsumerNames, Criteria, Error, ParkedMessage, ParkedRequest, Session, SqlResult, Store,
+};
 
 /// Maximum number of candidates in a step.
 const MAX_STEP: u32 = 500;
@@ -146,7 +148,7 @@ impl<'a> Search<'a> {
     async fn next_candidates(
         &mut self,
         connection: &mut dyn Session,
-    ) -> Result<Option<Vec<i64>>, sqlx::Error> {
+    ) -> SqlResult<Option<Vec<i64>>> {
         let Some(after) = self.after.filter(|_| self.steps_left != Some(0)) else {
             return Ok(None);
         };
@@ -198,7 +200,7 @@ pub(super) async fn use_stored_name(
     service: &Service,
     connection: &mut dyn Session,
     criteria: &mut Criteria,
-) -> Result<ConsumerNames, sqlx::Error> {
+) -> SqlResult<ConsumerNames> {
     let list = service.store.consumer_list(connection).await?;
     if let Some(consumer) = &mut criteria.consumer {
         *consumer = list.names.stored(consumer).to_owned();

@@ -7,7 +7,7 @@ use crate::coordination::incidents::{IncidentKind, log_check};
 use crate::operator::inspect::text::option;
 use crate::service::Service;
 use crate::store::stored_texts::REPLAY_DETAIL;
-use crate::store::{BrokerKind, Session, from_millis};
+use crate::store::{BrokerKind, Session, SqlResult, from_millis};
 
 /// An open incident. The [module](crate::incidents) has an example.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -55,7 +55,7 @@ impl Service {
     pub(crate) async fn open_incidents(
         &self,
         connection: &mut dyn Session,
-    ) -> Result<Vec<Incident>, sqlx::Error> {
+    ) -> SqlResult<Vec<Incident>> {
         let rows = self.store.read_incidents(connection).await?;
         let open = rows.into_iter().filter_map(|row| {
             Some(Incident {
@@ -92,7 +92,7 @@ impl Service {
         &self,
         connection: &mut dyn Session,
         lanes: i64,
-    ) -> Result<Option<HeldReplays>, sqlx::Error> {
+    ) -> SqlResult<Option<HeldReplays>> {
         let held = self.store.held_replays(connection, lanes).await?;
         let since = held.iter().filter_map(|row| row.2).min();
         Ok((!held.is_empty()).then(|| HeldReplays {

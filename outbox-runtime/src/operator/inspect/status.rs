@@ -17,7 +17,7 @@ use crate::saga::counts::SagaCount;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::service::Service;
 use crate::store::stored_texts::RELAY_STOPPED;
-use crate::store::{Backend, BrokerKind, Error, InstanceRow, Session, from_millis};
+use crate::store::{Backend, BrokerKind, Error, InstanceRow, Session, SqlResult, from_millis};
 use crate::unit_of_work::Outbox;
 
 /// Maximum number of outbox rows to read.
@@ -220,7 +220,7 @@ impl Service {
         Ok(status)
     }
 
-    async fn read_status(&self, connection: &mut dyn Session) -> Result<Status, sqlx::Error> {
+    async fn read_status(&self, connection: &mut dyn Session) -> SqlResult<Status> {
         let store = &*self.store;
         let most = Status::MAX_COUNTED.cast_signed();
         let read_at = store.current_time(connection).await?;

@@ -3,7 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 
 use super::HandlerState;
-use crate::store::{Driver, Session};
+use crate::store::{Driver, Session, SqlResult};
 
 /// The consumer group of another service on an [`InProcessBroker`](crate::broker::InProcessBroker), in the
 /// [`Status`](super::Status).
@@ -22,7 +22,7 @@ impl SubscriberStatus {
     pub(super) async fn read(
         store: &dyn Driver,
         connection: &mut dyn Session,
-    ) -> Result<Vec<Self>, sqlx::Error> {
+    ) -> SqlResult<Vec<Self>> {
         let mut rows = store.subscribers(connection).await?;
         rows.retain(|row| !row.is_own);
         if rows.is_empty() {

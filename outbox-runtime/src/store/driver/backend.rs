@@ -177,22 +177,19 @@ pub trait Values: Syntax + Database<Arguments: Clone + IntoArguments<Self>> {
     ///
     /// # Errors
     /// The error of the type's `Decode`.
-    fn get<'r, T: Decode<'r, Self> + Type<Self>>(
-        row: &'r Self::Row,
-        index: usize,
-    ) -> Result<T, sqlx::Error>;
+    fn get<'r, T: Decode<'r, Self> + Type<Self>>(row: &'r Self::Row, index: usize) -> SqlResult<T>;
 
     /// Reads an integer with 32 or 64 bits by the index of its column.
     ///
     /// # Errors
     /// The error of sqlx.
-    fn get_i64(row: &Self::Row, index: usize) -> Result<i64, sqlx::Error>;
+    fn get_i64(row: &Self::Row, index: usize) -> SqlResult<i64>;
 
     /// Reads JSON by the index of its column.
     ///
     /// # Errors
     /// The error of sqlx.
-    fn get_json(row: &Self::Row, index: usize) -> Result<Box<RawValue>, sqlx::Error>;
+    fn get_json(row: &Self::Row, index: usize) -> SqlResult<Box<RawValue>>;
 
     /// The type that [`get_i64`](Self::get_i64) reads.
     #[doc(hidden)]
@@ -208,7 +205,7 @@ pub trait Values: Syntax + Database<Arguments: Clone + IntoArguments<Self>> {
         connection: &mut Self::Connection,
         sql: String,
         arguments: Self::Arguments,
-    ) -> BoxFuture<'_, Result<Vec<Self::Row>, sqlx::Error>>;
+    ) -> BoxFuture<'_, SqlResult<Vec<Self::Row>>>;
 
     /// The same for SQL of the mapping, whose placeholders have numbers and whose arguments come from this trait.
     #[doc(hidden)]

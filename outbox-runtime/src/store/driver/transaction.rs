@@ -6,7 +6,7 @@ use sqlx::pool::PoolConnection;
 use sqlx::{Database, Pool};
 
 use crate::domain::Settings;
-use crate::store::{Names, PooledSession};
+use crate::store::{Names, PooledSession, SqlResult};
 
 /// The kinds of transactions that [`TransactionStore`] can begin.
 #[derive(Debug, Clone, Copy)]
@@ -66,20 +66,20 @@ pub trait TransactionStore: Database {
     /// Waits for an answer of the server. After a cancelled call, the connection can return to the pool.
     fn ping_cancel_safely(
         connection: &mut Self::Connection,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send {
+    ) -> impl Future<Output = SqlResult<()>> + Send {
         sqlx::Connection::ping(connection)
     }
 
     /// Reads the state of the server. It needs no tables.
     fn server_state(
         connection: &mut Self::Connection,
-    ) -> impl Future<Output = Result<ServerState, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<ServerState>> + Send;
 
     /// Takes the lock of a database with a single writer. A deferred transaction can wait for it only before it reads.
     fn take_write_lock(
         _connection: &mut Self::Connection,
         _names: &Names,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send {
+    ) -> impl Future<Output = SqlResult<()>> + Send {
         async { Ok(()) }
     }
 
@@ -88,7 +88,7 @@ pub trait TransactionStore: Database {
         _connection: &mut Self::Connection,
         name: &str,
         _value: Option<&str>,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send {
+    ) -> impl Future<Output = SqlResult<()>> + Send {
         std::future::ready(Err(sqlx::Error::InvalidArgument(format!(
             "{} has no setting {name}",
             Self::NAME
@@ -99,14 +99,14 @@ pub trait TransactionStore: Database {
     fn set_tenant(
         _connection: &mut Self::Connection,
         _settings: &Settings,
-    ) -> impl Future<Output = Result<EarlierSettings, sqlx::Error>> + Send {
+    ) -> impl Future<Output = SqlResult<EarlierSettings>> + Send {
         async { Ok(EarlierSettings::default()) }
     }
 
     /// Returns a role to which policies apply, if the connection is that of a superuser. It creates the role if necessary.
     fn test_role(
         _connection: &mut Self::Connection,
-    ) -> impl Future<Output = Result<Option<&'static str>, sqlx::Error>> + Send {
+    ) -> impl Future<Output = SqlResult<Option<&'static str>>> + Send {
         async { Ok(None) }
     }
 
@@ -114,12 +114,12 @@ pub trait TransactionStore: Database {
     /// and a COMMIT would silently roll back.
     fn check_transaction(
         connection: &mut Self::Connection,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<()>> + Send;
 
     /// Fails if a transaction of the runtime has ended implicitly. It can release all savepoints.
     fn check_same_transaction(
         _connection: &mut Self::Connection,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send {
+    ) -> impl Future<Output = SqlResult<()>> + Send {
         async { Ok(()) }
     }
 
@@ -127,7 +127,7 @@ pub trait TransactionStore: Database {
     /// drop the transaction.
     fn commit_checked(
         transaction: &mut Self::Connection,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<()>> + Send;
 
     /// Commits the transaction and begins the next one on its connection, in one round trip if possible. `checked` also
     /// checks the transaction like [`check_transaction`](Self::check_transaction).
@@ -136,45 +136,42 @@ pub trait TransactionStore: Database {
     fn commit_and_begin(
         transaction: &mut Self::Connection,
         checked: bool,
-    ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<bool>> + Send;
 
     /// Ends the server process of a transaction, and waits until it has ended. The server rolls the transaction back.
     ///
     /// Without it, a cancelled statement continues on the server and keeps its locks.
-    fn end_process(
-        pool: &Pool<Self>,
-        process: i32,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    fn end_process(pool: &Pool<Self>, process: i32) -> impl Future<Output = SqlResult<()>> + Send;
 
     /// Records in a transaction that a unit of work has joined it. The record is gone if the
     /// transaction, or the savepoint around the unit of work, is rolled back.
     fn record_joined(
         connection: &mut Self::Connection,
         unit_of_work: i64,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<()>> + Send;
 
     /// The units of work that [`record_joined`](Self::record_joined) recorded. Fails if the transaction
     /// was aborted.
     fn joined(
         connection: &mut Self::Connection,
-    ) -> impl Future<Output = Result<Vec<i64>, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<Vec<i64>>> + Send;
 
     /// A number that no other open connection to the database has.
     fn session_number(
         connection: &mut Self::Connection,
-    ) -> impl Future<Output = Result<i64, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<i64>> + Send;
 
     /// Marks the open transaction until its end, or a rollback to an earlier savepoint. Returns the session's number.
     fn add_mark(
         connection: &mut Self::Connection,
         number: i64,
-    ) -> impl Future<Output = Result<i64, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<i64>> + Send;
 
     /// Whether the transaction has a mark. A mark that is a savepoint is released.
     fn take_mark(
         connection: &mut Self::Connection,
         number: i64,
-    ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<bool>> + Send;
 
     /// Whether a statement has failed because a row is newer than the snapshot of its transaction.
     fn is_stale_snapshot(_error: &sqlx::Error) -> bool {
@@ -184,22 +181,19 @@ pub trait TransactionStore: Database {
     /// Whether the transaction may have written. It is `true` if the database can't tell.
     fn has_written(
         _connection: &mut Self::Connection,
-    ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send {
+    ) -> impl Future<Output = SqlResult<bool>> + Send {
         async { Ok(true) }
     }
 
     /// Runs SQL without arguments, such as `SAVEPOINT`.
-    fn run(
-        connection: &mut Self::Connection,
-        sql: String,
-    ) -> BoxFuture<'_, Result<(), sqlx::Error>>;
+    fn run(connection: &mut Self::Connection, sql: String) -> BoxFuture<'_, SqlResult<()>>;
 
     /// Makes the statements of this transaction fail if they wait longer for a lock, and before the database would look
     /// for a deadlock. Returns `false` if the database can't do that, or if the level is above READ COMMITTED.
     fn limit_lock_waits(
         _connection: &mut Self::Connection,
         _limit: Duration,
-    ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send {
+    ) -> impl Future<Output = SqlResult<bool>> + Send {
         async { Ok(false) }
     }
 
@@ -208,7 +202,7 @@ pub trait TransactionStore: Database {
         _connection: &mut Self::Connection,
         _names: &Names,
         _table: &str,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send {
+    ) -> impl Future<Output = SqlResult<()>> + Send {
         async { Ok(()) }
     }
 }

@@ -178,7 +178,7 @@ impl TransactionStore for Postgres {
             .await
     }
 
-    fn run(connection: &mut PgConnection, sql: String) -> BoxFuture<'_, Result<(), sqlx::Error>> {
+    fn run(connection: &mut PgConnection, sql: String) -> BoxFuture<'_, SqlResult<()>> {
         Box::pin(async move { connection.execute(AssertSqlSafe(sql)).await.map(drop) })
     }
 }
@@ -298,7 +298,7 @@ impl Values for Postgres {
         connection: &mut PgConnection,
         sql: String,
         arguments: PgArguments,
-    ) -> BoxFuture<'_, Result<Vec<PgRow>, sqlx::Error>> {
+    ) -> BoxFuture<'_, SqlResult<Vec<PgRow>>> {
         Box::pin(async move {
             sqlx::query_with(AssertSqlSafe(sql), arguments)
                 .fetch_all(connection)

@@ -3,7 +3,7 @@ use std::time::Duration;
 use sqlx::{AssertSqlSafe, Database, Executor, PgConnection, Pool, Postgres, Row};
 
 use crate::store::upkeep::migration::migrations;
-use crate::store::{Error, MigrationStore, Names};
+use crate::store::{Error, MigrationStore, Names, SqlResult};
 
 /// The oldest supported version of PostgreSQL. It added `pg_column_compression`, which the relay needs.
 const OLDEST: u32 = 14;
@@ -30,7 +30,7 @@ impl MigrationStore for Postgres {
         connection: &mut PgConnection,
         names: &Names,
         lock_wait: Duration,
-    ) -> Result<bool, sqlx::Error> {
+    ) -> SqlResult<bool> {
         // With a stricter level, statements would not see what another migration has committed since the first one.
         connection
             .execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED")

@@ -141,10 +141,7 @@ impl TransactionStore for Sqlite {
             .await
     }
 
-    fn run(
-        connection: &mut SqliteConnection,
-        sql: String,
-    ) -> BoxFuture<'_, Result<(), sqlx::Error>> {
+    fn run(connection: &mut SqliteConnection, sql: String) -> BoxFuture<'_, SqlResult<()>> {
         Box::pin(async move { connection.execute(AssertSqlSafe(sql)).await.map(drop) })
     }
 }
@@ -245,7 +242,7 @@ impl Values for Sqlite {
         connection: &mut SqliteConnection,
         sql: String,
         arguments: SqliteArguments,
-    ) -> BoxFuture<'_, Result<Vec<SqliteRow>, sqlx::Error>> {
+    ) -> BoxFuture<'_, SqlResult<Vec<SqliteRow>>> {
         Box::pin(async move {
             sqlx::query_with(AssertSqlSafe(sql), arguments)
                 .fetch_all(connection)

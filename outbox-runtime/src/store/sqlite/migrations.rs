@@ -3,7 +3,7 @@ use std::time::Duration;
 use sqlx::{Database, Pool, Sqlite, SqliteConnection};
 
 use crate::store::upkeep::migration::migrations;
-use crate::store::{Error, MigrationStore, Names};
+use crate::store::{Error, MigrationStore, Names, SqlResult};
 
 /// The oldest supported version of SQLite. It added `octet_length`. sqlx contains a newer one, but a program can use
 /// the library of the system.
@@ -15,11 +15,7 @@ impl MigrationStore for Sqlite {
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade_format_1.sql");
 
     /// The transaction already has the write lock.
-    async fn begin_migration(
-        _: &mut SqliteConnection,
-        _: &Names,
-        _: Duration,
-    ) -> Result<bool, sqlx::Error> {
+    async fn begin_migration(_: &mut SqliteConnection, _: &Names, _: Duration) -> SqlResult<bool> {
         Ok(true)
     }
 

@@ -54,12 +54,11 @@ pub use crate::domain::{
 #[cfg(feature = "event-versions")]
 pub use crate::domain::{Describe, EventVersion, SchemaOf};
 pub use crate::handler::{
-    AggregateRegistration, BatchCall, BatchEntry, Call, CallError, CallRegistration,
-    EventRegistration, HandlerCall, HandlerEntry, HandlerError, HandlerRegistration, KeyTemplate,
-    Lookup, OnUnknown, Request, RequestError, RequestResult, Start, State, StateRequirement,
-    States,
+    AggregateRegistration, BatchCall, BatchEntry, Call, CallError, CallRegistration, EmptyHandler,
+    EventDecoder, EventRegistration, FailureEntry, FailureFunction, HandlerCall, HandlerEntry,
+    HandlerError, HandlerRegistration, KeyTemplate, Lookup, OnUnknown, RaisedEvents, Request,
+    RequestError, RequestResult, Start, State, StateRequirement, States,
 };
-pub use crate::handler::{EmptyHandler, EventDecoder, FailureEntry, FailureFunction, RaisedEvents};
 pub use crate::saga::SagaContext;
 pub use crate::saga::definition::{
     AfterEndMethod, Method, Next, On, RaisedBySaga, Saga, SagaRaises, SagaRegistration, SagaState,

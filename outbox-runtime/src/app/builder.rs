@@ -10,7 +10,6 @@ mod work;
 
 use std::collections::BTreeSet;
 use std::fmt;
-use std::future::Future;
 use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;

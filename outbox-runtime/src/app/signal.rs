@@ -1,4 +1,3 @@
-use std::future::Future;
 use std::io;
 
 /// Resolves when the process receives SIGINT (Ctrl-C) or SIGTERM.

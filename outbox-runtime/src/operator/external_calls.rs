@@ -21,9 +21,9 @@ use crate::operator::operations::{OperationError, Operations};
 use crate::service::{Service, store_read};
 use crate::store::commit::storable;
 use crate::store::{
-    Backend, CallRow, CallState, Error, JobCondition, JobRef, Signal, next_call_key,
+    Backend, CallRow, CallState, Error, JobCondition, JobRef, Session, Signal, SqlResult,
+    next_call_key,
 };
-use crate::store::{Session, SqlResult};
 use crate::unit_of_work::Outbox;
 
 const MAX_LIMIT: u32 = 1_000;

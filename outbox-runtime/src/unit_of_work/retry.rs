@@ -1,5 +1,4 @@
 use std::error::Error as StdError;
-use std::future::Future;
 use std::iter;
 use std::pin::pin;
 use std::time::Duration;

@@ -1,11 +1,10 @@
 //! OAuth tokens for the SASL mechanism `OAUTHBEARER`.
 
-use std::fmt;
-use std::fs;
 use std::path::PathBuf;
 use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
+use std::{fmt, fs};
 
 use futures_util::future::BoxFuture;
 use rdkafka::client::OAuthToken;

@@ -15,8 +15,7 @@ use crate::inbox::handlers::resolve_names;
 use crate::release::check_consumers;
 use crate::service::{Service, store_read, store_write};
 use crate::store::{Backend, ConsumerList, Error, HandlerKey, Signal};
-use crate::unit_of_work::Outbox;
-use crate::unit_of_work::retry;
+use crate::unit_of_work::{Outbox, retry};
 
 const ANNOUNCING: &str = "announcing the handlers to the running instances";
 /// Longer than the default lease, so that the lease of a crashed worker ends before.

@@ -12,8 +12,7 @@ use crate::operator::note::Note;
 use crate::operator::operations::OperationError;
 use crate::service::{Service, store_read};
 use crate::store::{Backend, Error, EventCriteria, EventRequest, EventsToCopy, FoundEvent, Signal};
-use crate::unit_of_work::Outbox;
-use crate::unit_of_work::retry;
+use crate::unit_of_work::{Outbox, retry};
 
 /// The number of events in a transaction.
 const CHUNK: i64 = 500;

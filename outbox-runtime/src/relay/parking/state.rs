@@ -5,8 +5,7 @@ use std::collections::{HashMap, HashSet};
 use tokio::sync::watch;
 use tokio::time::Instant;
 
-use crate::log_reader::PeriodicTask;
-use crate::log_reader::SizeLimits;
+use crate::log_reader::{PeriodicTask, SizeLimits};
 use crate::relay::publishing::item::Key;
 use crate::store::{EventToPark, FailedRetry, ParkedFailure, Signal, Signals};
 

@@ -1,6 +1,5 @@
 //! What a database adds to the operations that are written once.
 
-use std::future::Future;
 use std::ops::Deref;
 use std::sync::Arc;
 

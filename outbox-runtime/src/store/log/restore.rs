@@ -1,7 +1,5 @@
 //! What shows whether the database is still the one that the runtime has read and written.
 
-use std::future::Future;
-
 use time::OffsetDateTime;
 use tokio::time::Instant;
 use uuid::Uuid;

@@ -78,8 +78,7 @@ pub(crate) use erased::{
 pub(crate) use facts::{Facts, KnownFacts, TableFacts};
 pub(crate) use generated_id::table_of;
 pub use generated_id::{GeneratedId, Generates, IdSource};
-pub(crate) use id_query::IdQuery;
-pub(crate) use id_query::{IdQueries, IdRows, IdStatement};
+pub(crate) use id_query::{IdQueries, IdQuery, IdRows, IdStatement};
 pub(crate) use load::LoadedRows;
 pub use load::{AggregateRows, load_mapped};
 pub(crate) use moves::EntityWrites;

@@ -1,5 +1,3 @@
-use std::future::Future;
-
 use serde::de::DeserializeOwned;
 use time::OffsetDateTime;
 use uuid::Uuid;

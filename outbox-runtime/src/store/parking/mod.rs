@@ -18,8 +18,6 @@ pub(super) mod reason;
 pub(super) mod requests;
 pub(super) mod summary;
 
-use std::future::Future;
-
 use uuid::Uuid;
 
 use self::requests::{

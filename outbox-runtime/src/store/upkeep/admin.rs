@@ -1,5 +1,3 @@
-use std::future::Future;
-
 use sqlx::{Database, Pool};
 
 use crate::store::driver::query::queries;

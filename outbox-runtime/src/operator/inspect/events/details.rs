@@ -6,8 +6,7 @@ use serde::Serialize;
 
 use super::{EventSearch, EventSummary, end_of_window, time_in};
 use crate::operator::inspect::PublishState;
-use crate::operator::operations::MessageRef;
-use crate::operator::operations::Operations;
+use crate::operator::operations::{MessageRef, Operations};
 use crate::service::store_read;
 use crate::store::{Error, EventConditions, FlowEvent, Probe};
 

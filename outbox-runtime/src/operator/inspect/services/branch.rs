@@ -2,8 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::database::Database;
-use super::database::read;
+use super::database::{Database, read};
 use super::tracer::MAX_EVENTS;
 use crate::domain::MessageId;
 use crate::operator::operations::OperationError;

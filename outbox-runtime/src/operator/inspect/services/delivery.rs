@@ -6,8 +6,7 @@ use serde::Serialize;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::database::Database;
-use super::database::read;
+use super::database::{Database, read};
 use crate::domain::{Content, MessageId};
 use crate::handler::HandlerRegistration;
 use crate::operator::operations::OperationError;

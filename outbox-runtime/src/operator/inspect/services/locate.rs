@@ -7,14 +7,12 @@ use serde::Serialize;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::database::Database;
-use super::database::read;
+use super::database::{Database, read};
 use crate::domain::MessageId;
 use crate::operator::dead_letters::ParkedFilter;
 use crate::operator::inspect::events::{EventSearch, end_of_window, time_in};
 use crate::operator::inspect::{PublishState, SearchLimit};
-use crate::operator::operations::MessageRef;
-use crate::operator::operations::OperationError;
+use crate::operator::operations::{MessageRef, OperationError};
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::store::{
     EventConditions, FlowEvent, ParkedMessage, ParkedState, Probe, SagaRow, millis_of_time,

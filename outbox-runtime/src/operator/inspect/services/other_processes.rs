@@ -6,8 +6,7 @@ use std::mem;
 
 use serde::Serialize;
 
-use super::database::Database;
-use super::database::read;
+use super::database::{Database, read};
 use super::locate::{FoundBy, Locator, Process};
 use super::{ProblemKind, Services, Trace, TraceProblem, TraceStep};
 use crate::operator::inspect::SearchLimit;

@@ -3,8 +3,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use time::OffsetDateTime;
 
-use super::database::Database;
-use super::database::read;
+use super::database::{Database, read};
 use super::delivery::{DeliveryState, EventDelivery, Inbox, PublishState};
 use super::{Services, UnreachableService};
 use crate::domain::MessageId;

@@ -8,8 +8,7 @@ use uuid::Uuid;
 
 use super::Services;
 use super::branch::Branch;
-use super::database::Database;
-use super::database::read;
+use super::database::{Database, read};
 use super::delivery::{DeliveryState, EventDelivery, Inbox, PublishState, TracedCall};
 use super::locate::Process;
 use super::trace::{Trace, TraceStep, TracedSaga};

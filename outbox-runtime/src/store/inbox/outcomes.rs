@@ -62,8 +62,10 @@ impl Store {
         messages: &[(&str, &AwaitedMessage)],
     ) -> SqlResult<Vec<WaitOutcome>> {
         let keys = messages.iter().map(|one| one.1.key());
-        let query = self.sql.inbox_outcomes.query();
-        let query = query.bind(AwaitedMessage::rows(messages, keys));
+        let query = self
+            .sql
+            .inbox_outcomes
+            .bind(AwaitedMessage::rows(messages, keys));
         let found: Vec<(Option<String>, bool, bool)> = query.all(connection).await?;
         let mut rows = Vec::with_capacity(found.len());
         for ((content, is_handled, is_dead), (_, message)) in found.into_iter().zip(messages) {

@@ -5,6 +5,7 @@
 
 use time::OffsetDateTime;
 
+use crate::store::driver::row::from_row;
 use crate::store::{Session, SqlResult, Store};
 
 /// The beginning of the lanes of early messages. No other lane begins with it.
@@ -49,6 +50,12 @@ pub(crate) struct StreamRow {
     pub(crate) aggregate: Option<String>,
     pub(crate) occurred_at: Option<OffsetDateTime>,
 }
+
+from_row!(StreamRow {
+    number,
+    aggregate,
+    occurred_at
+});
 
 /// Selects streams for operators.
 #[derive(Debug, Clone, Copy)]
@@ -129,14 +136,8 @@ impl Store {
         connection: &mut dyn Session,
         key: StreamKey<'_>,
     ) -> SqlResult<Option<StreamRow>> {
-        let query = self.sql.sequence_lock.query();
-        let query = query.bind(key.consumer).bind(key.stream);
-        let row = query.optional(connection).await?;
-        Ok(row.map(|(number, aggregate, occurred_at)| StreamRow {
-            number,
-            aggregate,
-            occurred_at,
-        }))
+        let query = self.sql.sequence_lock.bind(key.consumer).bind(key.stream);
+        query.optional(connection).await
     }
 
     /// Locks a stream, and makes the messages before `number` wake their successors. Returns the stream's number.
@@ -146,8 +147,12 @@ impl Store {
         key: StreamKey<'_>,
         number: i64,
     ) -> SqlResult<Option<i64>> {
-        let query = self.sql.sequence_early.query();
-        let query = query.bind(key.consumer).bind(key.stream).bind(number);
+        let query = self
+            .sql
+            .sequence_early
+            .bind(key.consumer)
+            .bind(key.stream)
+            .bind(number);
         query.one(connection).await
     }
 
@@ -162,8 +167,12 @@ impl Store {
         number: i64,
     ) -> SqlResult<bool> {
         let (first, next) = (key.lane(i64::MIN), key.lane(number.saturating_add(1)));
-        let query = self.sql.sequence_wake.query();
-        let query = query.bind(key.consumer).bind(&first).bind(&next);
+        let query = self
+            .sql
+            .sequence_wake
+            .bind(key.consumer)
+            .bind(&first)
+            .bind(&next);
         Ok(query.count_changes(connection).await? > 0)
     }
 
@@ -193,8 +202,12 @@ impl Store {
         key: StreamKey<'_>,
         number: i64,
     ) -> SqlResult<()> {
-        let query = self.sql.sequence_set.query();
-        let query = query.bind(key.consumer).bind(key.stream).bind(number);
+        let query = self
+            .sql
+            .sequence_set
+            .bind(key.consumer)
+            .bind(key.stream)
+            .bind(number);
         query.run(connection).await
     }
 

@@ -85,7 +85,9 @@ impl Store {
         lookup: EventLookup<'_>,
     ) -> SqlResult<Vec<i64>> {
         let conditions = lookup.conditions;
-        let query = (self.sql.event_ids.query())
+        let query = self
+            .sql
+            .event_ids
             .bind(lookup.source.name())
             .bind(lookup.is_scheduled)
             .bind(lookup.above)

@@ -7,7 +7,7 @@ use super::stored_message::LogContent;
 use super::writers::{Snapshot, Writers};
 use crate::domain::{SHARDS, Shard};
 use crate::store::driver::query::queries;
-use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::driver::row::{FromRow, RowReader, from_row};
 use crate::store::{Anchor, Dialect, Error, Names, Signals, SqlResult, Store, TypedStore};
 
 /// A set of shards.
@@ -228,12 +228,13 @@ impl From<(i16, i64, i64)> for ShardLease {
     }
 }
 
-/// The shard, its epoch and its position.
-impl FromRow for ShardLease {
-    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        row.read::<(i16, i64, i64)>().map(Self::from)
-    }
-}
+// The shard, its epoch and its position.
+from_row!(ShardLease {
+    shard,
+    epoch,
+    position,
+    parkings: 0
+});
 
 /// An entry of the journal: the events that were published since the last one.
 #[derive(Debug, Clone, Copy)]

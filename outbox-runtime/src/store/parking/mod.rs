@@ -219,8 +219,7 @@ impl Store {
         connection: &mut dyn Session,
     ) -> SqlResult<Option<std::time::Duration>> {
         let query = self.sql.parked_oldest_dead.bind(MAX_COUNTED);
-        let millis: Option<i64> = query.one(connection).await?;
-        Ok(millis.map(super::from_millis))
+        query.one(connection).await
     }
 }
 

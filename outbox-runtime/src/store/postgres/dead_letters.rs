@@ -44,6 +44,6 @@ impl DeadLetterStore for Postgres {
             .bind(note.run)
             .bind(note.operator)
             .bind(note.reason);
-        query.one(connection).await.map(i64::unsigned_abs)
+        query.one(connection).await
     }
 }

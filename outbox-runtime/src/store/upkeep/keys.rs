@@ -84,7 +84,7 @@ impl Store {
         let response = query.send(connection).await?;
         // MySQL returns no row.
         let removed = match response.rows.first() {
-            Some(row) => crate::store::driver::row::decode(&**row).map(i64::unsigned_abs)?,
+            Some(row) => crate::store::driver::row::decode(&**row)?,
             None => response.rows_affected,
         };
         Ok(KeyPage {

@@ -45,13 +45,11 @@ pub(crate) mod postgres;
 #[cfg(feature = "sqlx-sqlite")]
 pub(crate) mod sqlite;
 
-pub(crate) use commit::combined_writes::CombinedWrite;
-pub(crate) use commit::combined_writes::CombinedWrites;
-pub(crate) use commit::row_write::RowWrite;
-pub(crate) use commit::row_write::WriteStep;
-pub(crate) use commit::write::{CONTINUING, JOB_KEY, REPEATED_KEY, key_taken};
+pub(crate) use commit::combined_writes::{CombinedWrite, CombinedWrites};
+pub(crate) use commit::row_write::{RowWrite, WriteStep};
 pub(crate) use commit::write::{
-    Due, EventRow, ScheduledRow, SharedColumns, WriteBatch, WriteStore,
+    CONTINUING, Due, EventRow, JOB_KEY, REPEATED_KEY, ScheduledRow, SharedColumns, WriteBatch,
+    WriteStore, key_taken,
 };
 pub use driver::backend::{Backend, Values};
 pub use driver::dialect::{Capabilities, Dialect, Request, Response, Store, TypedStore};
@@ -65,19 +63,18 @@ pub(crate) use driver::session::{PooledSession, Session};
 pub(crate) use driver::signal::{Signal, Signals};
 pub(crate) use driver::transaction::{Begin, EarlierSettings, ServerState, TransactionStore};
 pub(crate) use driver::value::Value;
-pub(crate) use error::{Cause, classify, unless_denied};
-pub(crate) use error::{ConflictMark, ErrorClass};
+pub(crate) use error::{Cause, ConflictMark, ErrorClass, classify, unless_denied};
 pub use error::{Error, OnceError, UsageError};
 pub(crate) use inbox::consumer_names::ConsumerNames;
-pub(crate) use inbox::consumers::{ConsumerList, HandlerKey, RegisteredHandler, UNTIL_KNOWN};
-pub(crate) use inbox::consumers::{MAX_UNSEEN, MIN_UPTIME, SEEN_INTERVAL};
+pub(crate) use inbox::consumers::{
+    ConsumerList, HandlerKey, MAX_UNSEEN, MIN_UPTIME, RegisteredHandler, SEEN_INTERVAL, UNTIL_KNOWN,
+};
 pub(crate) use inbox::job_row::JobRow;
 pub(crate) use inbox::jobs::{HandlerRow, JobEvent, JobKey, JobRef};
 pub(crate) use inbox::moves::{MoveState, MovedPart};
 pub(crate) use inbox::outcomes::AwaitedMessage;
 pub use inbox::outcomes::WaitOutcome;
-pub(crate) use inbox::pauses::PauseRow;
-pub(crate) use inbox::pauses::{FOLLOWS_PAUSES, PauseInstance};
+pub(crate) use inbox::pauses::{FOLLOWS_PAUSES, PauseInstance, PauseRow};
 pub(crate) use inbox::reservations::{AttemptStep, EarlierRow, KeyOwner};
 pub use inbox::reservations::{InboxStore, Reservation, ReserveResult};
 pub use inbox::running::RunningMessage;
@@ -89,8 +86,7 @@ pub(crate) use inspect::event_lookup::{EventConditions, EventLookup, EventSource
 pub(crate) use inspect::flow::{FlowEvent, Receipt, Subscription};
 pub(crate) use inspect::positions::Positions;
 pub(crate) use inspect::republish::{EventCriteria, EventRequest, EventsToCopy, FoundEvent};
-pub(crate) use inspect::status::FindingRow;
-pub(crate) use inspect::status::{InstanceRow, Rates, created_objects};
+pub(crate) use inspect::status::{FindingRow, InstanceRow, Rates, created_objects};
 pub(crate) use inspect::waiting::{HeaderRows, SAGA_PLACE, Sample};
 pub(crate) use log::ahead::{Ahead, Cohort, MAX_COUNTED_EVENTS, PartitionPositions, UnreadEvents};
 #[cfg(any(feature = "sqlx-sqlite", feature = "sqlx-postgres"))]
@@ -108,9 +104,8 @@ pub(crate) use log::restore::{
 };
 pub use log::stored_message::{LogContent, Unreadable};
 pub(crate) use log::subscribers::{RelayRow, SubscriberRow};
-pub(crate) use log::subscriptions::ReaderName;
 pub(crate) use log::subscriptions::{
-    PARTITIONS, PartitionRow, Progress, ReaderRow, partition_of, shards_of,
+    PARTITIONS, PartitionRow, Progress, ReaderName, ReaderRow, partition_of, shards_of,
 };
 #[cfg(feature = "sqlx-postgres-wal")]
 pub(crate) use log::wal::{SlotState, WalSetup, WalStore};
@@ -121,11 +116,10 @@ pub(crate) use mapping::IdQuery;
 pub use mapping::column_types::{ColumnMismatch, ColumnType, ColumnTypes, EnumLabels, EnumNumbers};
 pub use mapping::persist::{Change, CustomPersistence, Persist, RowLock, Stores};
 pub(crate) use mapping::shape::{Lost, Shape};
-pub(crate) use mapping::trace;
 pub(crate) use mapping::{
     AggregateKind, AnyAggregate, BoxedAggregate, EntityWrites, Facts, IdQueries, IdRows,
     IdStatement, IdValue, JsonType, KeyComparisons, LoadedRows, MissedKey, Save, Scan, TableFacts,
-    add_column, create_statements, downcast, downcast_all, erase_ids, table_of,
+    add_column, create_statements, downcast, downcast_all, erase_ids, table_of, trace,
 };
 pub use mapping::{
     AggregateRegistration, AggregateRows, AsRow, Child, ChildRow, ChildTable, Children, Collection,
@@ -159,8 +153,7 @@ pub(crate) use parking::summary::{ParkedExample, ParkedSummary};
 pub use postgres::wal::WalOptions;
 #[cfg(feature = "sqlx-postgres-wal")]
 pub(crate) use postgres::wal::{WalError, WalMessage, WalStream};
-pub(crate) use upkeep::admin::has_word;
-pub(crate) use upkeep::admin::{AdminStore, StoredColumn, StoredIndex, StoredTable};
+pub(crate) use upkeep::admin::{AdminStore, StoredColumn, StoredIndex, StoredTable, has_word};
 pub(crate) use upkeep::keys::{KeyPage, KeyRange, KeyRule};
 pub use upkeep::lease::{LeaseRequest, LeaseStore, RelayReport, Renewal, Role, UsedList};
 pub(crate) use upkeep::migration::missing_migrations;

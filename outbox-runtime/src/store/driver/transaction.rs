@@ -170,7 +170,18 @@ pub trait TransactionStore: Database {
     fn take_mark(
         connection: &mut Self::Connection,
         number: i64,
-    ) -> impl Future<Output = SqlResult<bool>> + Send;
+    ) -> impl Future<Output = SqlResult<bool>> + Send {
+        let release = Self::run(
+            connection,
+            format!("RELEASE SAVEPOINT outbox_unit_{number}"),
+        );
+        async {
+            match release.await {
+                Err(sqlx::Error::Database(_)) => Ok(false),
+                released => released.map(|()| true),
+            }
+        }
+    }
 
     /// Whether a statement has failed because a row is newer than the snapshot of its transaction.
     fn is_stale_snapshot(_error: &sqlx::Error) -> bool {

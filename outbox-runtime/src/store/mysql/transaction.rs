@@ -154,18 +154,6 @@ impl TransactionStore for MySql {
         Self::session_number(connection).await
     }
 
-    async fn take_mark(connection: &mut MySqlConnection, number: i64) -> SqlResult<bool> {
-        match Self::run(
-            connection,
-            format!("RELEASE SAVEPOINT outbox_unit_{number}"),
-        )
-        .await
-        {
-            Err(sqlx::Error::Database(_)) => Ok(false),
-            released => released.map(|()| true),
-        }
-    }
-
     async fn joined(connection: &mut MySqlConnection) -> SqlResult<Vec<i64>> {
         create_joined_table(connection).await?;
         sqlx::query_scalar("SELECT unit_of_work FROM outbox_joined")

@@ -122,18 +122,6 @@ impl TransactionStore for Sqlite {
         Self::session_number(connection).await
     }
 
-    async fn take_mark(connection: &mut SqliteConnection, number: i64) -> SqlResult<bool> {
-        match Self::run(
-            connection,
-            format!("RELEASE SAVEPOINT outbox_unit_{number}"),
-        )
-        .await
-        {
-            Err(sqlx::Error::Database(_)) => Ok(false),
-            released => released.map(|()| true),
-        }
-    }
-
     async fn joined(connection: &mut SqliteConnection) -> SqlResult<Vec<i64>> {
         connection.execute(JOINED_TABLE).await?;
         sqlx::query_scalar("SELECT unit_of_work FROM temp.outbox_joined")

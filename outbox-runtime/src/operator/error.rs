@@ -1,7 +1,9 @@
+use std::collections::BTreeSet;
+
 use sqlx::error::BoxDynError;
 
 use crate::error::options_error::OptionsError;
-use crate::store::Error;
+use crate::store::{ConsumerList, Error};
 
 /// Why an operation of an operator has failed. The variant says what the caller can do next, and its text says more.
 ///
@@ -59,6 +61,21 @@ pub enum OperationError {
         /// The database's error.
         source: BoxDynError,
     },
+}
+
+impl OperationError {
+    /// `known` has the stored names of the consumers that the operation accepts.
+    pub(super) fn unknown_consumer<'a>(
+        consumer: &str,
+        list: &ConsumerList,
+        known: impl Iterator<Item = &'a String>,
+    ) -> Self {
+        let known = BTreeSet::from_iter(known.map(|name| list.names.shown(name).to_owned()));
+        Self::UnknownConsumer {
+            consumer: consumer.to_owned(),
+            known: Vec::from_iter(known),
+        }
+    }
 }
 
 impl From<Error> for OperationError {

@@ -2,8 +2,6 @@
 //!
 //! The old service keeps all of its rows, so a move needs no transaction across two servers, and can always be repeated.
 
-use std::collections::BTreeSet;
-
 use serde::Serialize;
 
 use super::mode::Mode;
@@ -129,11 +127,7 @@ impl Operations {
         let new = new.unwrap_or(theirs.names.stored(old)).to_owned();
         if !ours.knows(old) {
             let all = ours.handlers.iter().map(|one| &one.key.consumer);
-            let all = BTreeSet::from_iter(all.map(|name| ours.names.shown(name).to_owned()));
-            return Err(OperationError::UnknownConsumer {
-                consumer: consumer.to_owned(),
-                known: Vec::from_iter(all),
-            });
+            return Err(OperationError::unknown_consumer(consumer, &ours, all));
         } else if ours.group == theirs.group {
             return Err(OperationError::Invalid(
                 "both outboxes have the same consumer group; pass the outbox of the new service"

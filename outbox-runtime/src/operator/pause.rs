@@ -243,11 +243,7 @@ fn is_change(list: &ConsumerList, consumer: &str, action: Action) -> Result<bool
     if !list.knows(stored) {
         let current = list.current().map(|one| &one.key.consumer);
         let all = current.chain(list.pauses.iter().map(|one| &one.consumer));
-        let known: BTreeSet<_> = all.map(|name| list.names.shown(name)).collect();
-        return Err(OperationError::UnknownConsumer {
-            consumer: consumer.to_owned(),
-            known: known.into_iter().map(str::to_owned).collect(),
-        });
+        return Err(OperationError::unknown_consumer(consumer, list, all));
     }
     if action == Action::Pause && !has_handlers(list, stored) {
         return Err(OperationError::Refused(format!(

@@ -375,13 +375,12 @@ impl Republish {
         let own = handlers().filter(|key| key.consumer == *stored);
         let handled: BTreeSet<&str> = own.map(|key| key.event_type.as_str()).collect();
         if handled.is_empty() {
-            let known: BTreeSet<_> = handlers()
-                .map(|key| list.names.shown(&key.consumer))
-                .collect();
-            return Err(OperationError::UnknownConsumer {
-                consumer: self.consumer.clone(),
-                known: known.into_iter().map(str::to_owned).collect(),
-            });
+            let known = handlers().map(|key| &key.consumer);
+            return Err(OperationError::unknown_consumer(
+                &self.consumer,
+                &list,
+                known,
+            ));
         }
         match &mut criteria.event_types {
             Some(wanted) => wanted.retain(|name| handled.contains(name.as_str())),

@@ -18,6 +18,7 @@ mod fallback;
 mod idempotent_handler;
 mod item;
 mod output;
+mod retry;
 mod runtime_path;
 mod saga;
 mod template;
@@ -296,10 +297,13 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `start = beginning` | A new consumer first gets all past events in order, from `DatabaseBroker`. If retention has removed some, the app does not start; `start = oldest` accepts that. On one handler, it applies to the whole consumer. | only new events |
 /// | `versions = 1..=2` | The schema versions that this handler accepts. Another handler can accept the others. | all that the event's type can decode |
 /// | `timeout = "30s"` | The timeout of an attempt, with the unit `ms`, `s`, `m`, `h` or `d`. Then the handler is cancelled, and the message is retried. Within a timeout that you set, it is not slow or late. `timeout = none` turns it off. | 5 minutes |
+/// | `attempts = 3` | Maximum number of attempts, with the first one. Then the message is a dead letter, or has its `final_failure`. | that of the retry policy: no limit |
+/// | `backoff = "1m"` | The first retry waits between this time and twice that. Each further one waits twice as long, until one waits an hour. | 15 seconds with `attempts`; otherwise that of the retry policy |
+/// | `max_age = "3d"` | Maximum time from the first failure to the last retry. It also applies beside `attempts`. | that of the retry policy: a day |
 /// | `sequence(of = "{event.device_id}", late = skip)` | Checks the order of the messages of each stream, see below. Needs the feature `sequences`. | no check |
 /// | `expires_after = "10m"` | Skips a message that is older, by the database's clock. Needs the feature `sequences`. | no limit |
 /// | `after = charge` | An [external call](macro@external_call) that is made first. Its `Answer` can be the third argument. | none |
-/// | `final_failure = failed` | A `fn(Envelope<Event>) -> OtherEvent`. When a message would become a dead letter, the returned event is raised, and the message is discarded. `failure_event = failed` raises the event only after a failure without an effect, and leaves the dead letter. | none |
+/// | `final_failure = failed` | A `fn(&Event) -> OtherEvent`. When a message would become a dead letter, the returned event is raised, and the message is discarded. The function can take an `Envelope<Event>` instead, and the error as a second argument `&str`. | none |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///
 /// Placeholders of the key: `{message_id}`, `{correlation_id}`, `{causation_id}`,
@@ -364,9 +368,11 @@ pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStr
 /// | `name = "payment.charge"` | The name under which calls are stored. Do not change it. | required |
 /// | `on_unknown = ..` | What happens after a timeout, a crash or `CallError::Unknown`; see below. | required |
 /// | `timeout = "10s"` | The timeout of a request, with the unit `ms`, `s`, `m`, `h` or `d`. After a crash, the call continues when twice this time has passed, and with `repeat` within 30 s. | 20 seconds |
+/// | `attempts = 3`, `backoff = "1m"`, `max_age = "3d"` | The retries of its requests, as for a [handler](macro@idempotent_handler). They don't apply to the handler after the call. | those of its handler |
 /// | `concurrency = 4` | Maximum number of requests at the same time in each instance, from 1 to 1,000. | 16 |
 /// | `rate_limit = "10/s"` | Maximum rate of the requests of all instances, from `1/d` to `10000/s`; also `300/5m`. The burst is at most two requests and those of half a second. | no limit |
-/// | `handler`, `handler(key = "{event.order_id}")` | Generates an empty handler for a call whose answer is `()`, such as an e-mail. Alone, it makes one call for each message. It takes the arguments of `#[idempotent_handler]` except `sequence` and `expires_after`; the default `consumer` is the call's `name`. | you write a handler with `after` |
+/// | `queue(..)`, `unique = "{event.member}"` | As for a [job](macro@job), except that the default of `per` is `none`. They need `repeat`. | none |
+/// | `handler`, `handler(key = "{event.order_id}")` | Generates an empty handler for a call with `repeat` or the answer `()`, such as an e-mail. Alone, it makes one call for each message. It takes the arguments of `#[idempotent_handler]` except `sequence` and `expires_after`; the default `consumer` is the call's `name`. | you write a handler with `after` |
 /// | `without_handler` | Allows a program in which no handler names the call. Otherwise, the app does not start. | off |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
 ///
@@ -384,6 +390,61 @@ pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStr
 pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
     use external_call::external_call as generate;
     expand("external_call", arguments, item, generate)
+}
+
+/// Defines a job: work that runs outside of a transaction, and may run twice.
+///
+/// It is the short form of an [external call](macro@external_call) with `on_unknown = repeat` and `handler`, and stores the
+/// same. So such a call can become a job if it keeps its `name`.
+///
+/// ```
+/// use std::time::Duration;
+///
+/// use outbox_runtime::prelude::*;
+/// # #[domain_event(version = 1)] struct ImportRequested { customer: i64, path: String }
+///
+/// #[job(name = "import", timeout = "30m", attempts = 3, queue(per = "{event.customer}", each = 2, total = 10))]
+/// async fn import(event: &ImportRequested) -> Result<usize, Box<dyn std::error::Error + Send + Sync>> {
+///     if !std::fs::exists(&event.path)? {
+///         let waits = HandlerError::transient("the upload is not finished");
+///         return Err(waits.retry_after(Duration::from_secs(60)).into()); // uses no attempt
+///     }
+///     match std::fs::read_to_string(&event.path)?.lines().count() {
+///         0 => Err(HandlerError::permanent("the file is empty").into()), // not retried
+///         rows => Ok(rows),
+///     }
+/// }
+/// ```
+///
+/// | key | meaning | default |
+/// |---|---|---|
+/// | `name = "import"` | The stored name of the job and of its consumer. Do not change it. | required |
+/// | `timeout = "30m"` | The timeout of an attempt, with the unit `ms`, `s`, `m`, `h` or `d`. Then the job is cancelled and retried. | 20 seconds |
+/// | `attempts = 3`, `backoff = "1m"`, `max_age = "3d"` | The retries, as for a [handler](macro@idempotent_handler). | about 60 attempts in a day |
+/// | `concurrency = 4` | Maximum number of jobs at the same time in each instance, from 1 to 1,000. | 16 |
+/// | `rate_limit = "10/s"` | Maximum rate of the starts in all instances, as for an [external call](macro@external_call). | no limit |
+/// | `queue(..)` | The order of the jobs, and their limits in all instances; see below. | tenants take turns |
+/// | `unique = "{event.member}"` | Jobs with the same filled template run one at a time. A run that succeeds also finishes those that were waiting at its start. | off |
+/// | `final_failure = failed` | Raises an event instead of leaving a dead letter, as for a [handler](macro@idempotent_handler). | none |
+/// | `without_tenant` | In a service with tenants: an event may lack the tenant. | off |
+/// | `handler(key = "{event.order_id}")` | Further arguments of the generated handler, as for an [external call](macro@external_call). | one job for each message |
+/// | `own_handler` | Generates no handler. Yours names the job with `after`, and gets its result as an `Answer` in a transaction. | off |
+/// | `crate = "::outbox_runtime"` | The path of the runtime, if the dependency is renamed or another crate re-exports it. | `::outbox_runtime` |
+///
+/// | key in `queue(..)` | meaning | default |
+/// |---|---|---|
+/// | `per = "{event.customer}"` | The queue key: a template with the placeholders of a handler's `key`, `tenant` or `none`. Keys take turns. | `tenant` |
+/// | `each = 2` | Maximum number of running jobs of one key, in all instances together. Needs `per`. | no limit |
+/// | `total = 10` | Maximum number of running jobs, in all instances together. | no limit |
+/// | `priority = urgency` | A `fn(&Event) -> u8`. Within a key, the job with the highest number starts first. | the order of arrival |
+///
+/// The arguments are a reference to the event, an optional `&Job`, and any number of `State`s. The result implements
+/// `Serialize` and `Deserialize`, and is stored. The error is any type that converts to `Box<dyn Error + Send + Sync>`, such as
+/// `anyhow::Error`. Errors, panics and timeouts are retried. If the error is a `HandlerError` or a `CallError`, or has one
+/// among its sources, the outermost one can make it permanent or ask for a delay. `Classify` can make it permanent too.
+#[proc_macro_attribute]
+pub fn job(arguments: TokenStream, item: TokenStream) -> TokenStream {
+    expand("job", arguments, item, external_call::job)
 }
 
 /// Defines a saga: a long-running process over several messages.

@@ -1,5 +1,7 @@
 //! The output of a macro.
 
+use std::time::Duration;
+
 use proc_macro2::TokenStream;
 use quote::{quote, quote_spanned};
 use syn::spanned::Spanned;
@@ -87,6 +89,17 @@ pub(crate) fn option(value: Option<impl quote::ToTokens>) -> TokenStream {
         Some(value) => quote!(::core::option::Option::Some(#value)),
         None => quote!(::core::option::Option::None),
     }
+}
+
+/// An expression of the type `Duration`.
+pub(crate) fn duration(duration: Duration) -> TokenStream {
+    let (seconds, nanos) = (duration.as_secs(), duration.subsec_nanos());
+    quote!(::core::time::Duration::new(#seconds, #nanos))
+}
+
+/// An expression of the type `Option<Duration>`.
+pub(crate) fn optional_duration(value: Option<Duration>) -> TokenStream {
+    option(value.map(duration))
 }
 
 /// The argument `State<#state>`, taken from the `States` in `states`.

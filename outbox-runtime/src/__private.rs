@@ -1,6 +1,5 @@
 //! Items for generated code. Not public API: they can change in any release.
 
-mod call;
 mod column_types;
 mod columns;
 mod conversions;
@@ -56,9 +55,10 @@ pub use crate::domain::{Describe, EventVersion, SchemaOf};
 pub use crate::handler::{
     AggregateRegistration, BatchCall, BatchEntry, Call, CallError, CallRegistration, EmptyHandler,
     EventDecoder, EventRegistration, FailureEntry, FailureFunction, HandlerCall, HandlerEntry,
-    HandlerError, HandlerRegistration, KeyTemplate, Lookup, OnUnknown, RaisedEvents, Request,
-    RequestError, RequestResult, Start, State, StateRequirement, States,
+    HandlerError, HandlerRegistration, KeyTemplate, Lookup, OnUnknown, Per, QueueRule,
+    RaisedEvents, Request, RequestError, RequestResult, Start, State, StateRequirement, States,
 };
+pub use crate::policy::retry::RetryRule;
 pub use crate::saga::SagaContext;
 pub use crate::saga::definition::{
     AfterEndMethod, Method, Next, On, RaisedBySaga, Saga, SagaRaises, SagaRegistration, SagaState,
@@ -75,7 +75,6 @@ pub use crate::store::{
 pub use crate::unit_of_work::UnitOfWork;
 pub use sqlx::error::BoxDynError;
 
-pub use self::call::{AnswerCodec, CallFor, Returns, StorableAnswer};
 pub use self::column_types::{NotStorable, Storable, TypesOn};
 pub use self::columns::{
     AsColumn, ColumnValue, Columns, ConvertedType, JsonValue, add_embedded, add_json, add_value,
@@ -83,7 +82,9 @@ pub use self::columns::{
 };
 pub use self::databases::{MaybeMySql, MaybePostgres, MaybeSqlite};
 pub use self::decode::{RaisedBy, UpcastFrom, has_name, open, open_all, upcast};
-pub use self::failure::{HandlerFailure, KindKnown, KindOf, KindUnknown, failed};
+pub use self::failure::{
+    HandlerFailure, KindKnown, KindOf, KindUnknown, WrapsError, WrapsNothing, failed, job_failed,
+};
 #[allow(deprecated)]
 pub use self::fields::{
     Checked, ColumnField, DISCRIMINANTS, Field, Probe, ProbeDefaults, SERDE_RENAME, SQLX_RENAME,
@@ -103,14 +104,15 @@ pub use self::saga_checks::{
 };
 pub use self::sequence::*;
 pub use self::signature::{
-    BareEvent, BatchElement, CallOutput, CheckedType, EventArgument, HandlerOutput, StateArgument,
-    StateValue, UnitOfWorkArgument, has_stores_bound,
+    BareEvent, BatchElement, CallOutput, CheckedType, EventArgument, HandlerOutput, JobOutput,
+    StateArgument, StateValue, UnitOfWorkArgument, has_stores_bound,
 };
 pub use self::stored_as::StoredAs;
 pub use self::transaction_end::TransactionEnd;
 pub use crate::__handler_entries as handler_entries;
 pub use crate::__has_offset as has_offset;
 pub use crate::__with_mysql as with_mysql;
+pub use crate::handler::{AnswerCodec, CallFor, DeclaredJob, Returns, StorableAnswer};
 pub use crate::store::Stores;
 pub use outbox_macros::{__id_without_duplicates, add_external_call_to_this_function};
 

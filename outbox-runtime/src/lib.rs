@@ -14,7 +14,7 @@
 //! | handle events | [`macro@idempotent_handler`], [`Envelope`] and [`State`] |
 //! | skip late events, or wait for missing ones | `sequence` of [`macro@idempotent_handler`], and `sequences` for operators, with the feature of that name |
 //! | call a payment provider or another system | [`macro@external_call`], and [`external_calls`] for operators |
-//! | show the state of a job, or cancel it | [`jobs`] |
+//! | run work that may run twice, show its state, or cancel it | [`macro@job`] and [`jobs`] |
 //! | coordinate several steps, with timeouts and compensations | [`macro@saga`], and [`mod@saga`] for operators |
 //! | raise an event each night, or by another cron expression | `recurring`, with the feature of that name, and [`schedules`] for operators |
 //! | serve several tenants | [`Tenants`] |
@@ -95,7 +95,9 @@ pub use domain::{
     Metadata, Raises, Skipped, Tenants,
 };
 pub use error::{options_error::OptionsError, problem::Problem};
-pub use handler::{Answer, Call, CallError, Classify, FailureKind, HandlerError, Lookup, State};
+pub use handler::{
+    Answer, Call, CallError, Classify, FailureKind, HandlerError, Job, Lookup, State,
+};
 #[cfg(feature = "reqwest")]
 pub use inbox::external_calls::{CallClient, CallResponse};
 pub use operator::check::StoredCheck;
@@ -105,7 +107,7 @@ pub use operator::{
     dead_letters, external_calls, incidents, inspect, operations, republish, schedules,
 };
 pub use outbox_macros::{
-    aggregate, domain_event, entity, external_call, idempotent_handler, saga, value_object,
+    aggregate, domain_event, entity, external_call, idempotent_handler, job, saga, value_object,
 };
 pub use policy::{backoff, retry};
 pub use store::commit::storable::UnstorableValue;

@@ -6,7 +6,7 @@ pub use crate::domain::{
     Aggregate, AggregateRoot, DomainEvent, Envelope, MessageContext, Metadata, Raises,
 };
 pub use crate::handler::{
-    Answer, Call, CallError, Classify, FailureKind, HandlerError, Lookup, State,
+    Answer, Call, CallError, Classify, FailureKind, HandlerError, Job, Lookup, State,
 };
 pub use crate::saga::{Next, SagaContext};
 pub use crate::store::{Backend, Stores};
@@ -14,5 +14,5 @@ pub use crate::typed_id;
 pub use crate::unit_of_work::{Outbox, UnitOfWork};
 pub use crate::{Error, Result};
 pub use outbox_macros::{
-    aggregate, domain_event, external_call, idempotent_handler, saga, value_object,
+    aggregate, domain_event, external_call, idempotent_handler, job, saga, value_object,
 };

@@ -290,7 +290,7 @@ struct PaymentFailed {
     order_id: i64,
 }
 
-fn payment_failed(event: Envelope<OrderPlaced>) -> PaymentFailed {
+fn payment_failed(event: &OrderPlaced) -> PaymentFailed {
     let order_id = event.order_id;
     PaymentFailed { order_id }
 }

@@ -1,313 +1,457 @@
-//! Listings of the pages on long jobs and on recipes. The modules stand for files of the tutorial's shop.
+//! Listings of the pages on jobs. The modules stand for files of the tutorial's shop.
 
 extern crate self as shop;
 
-use std::time::Duration;
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex};
 
-use outbox_runtime::prelude::*;
+use anyhow::{Context, Result, bail};
 
-const TABLES: &str = include_str!("../sql/imports.sql");
+/// Stands for the client of the suppliers' API.
+#[derive(Clone)]
+pub struct Catalogs(Arc<Mutex<Record>>);
 
-pub mod db {
-    pub type Outbox = outbox_runtime::Outbox<sqlx::Postgres>;
+#[derive(Default)]
+struct Record {
+    /// The number of pages of each supplier.
+    pages: BTreeMap<i64, u32>,
+    /// The first request for this page fails.
+    failing_page: Option<u32>,
+    imported: Vec<u32>,
+}
 
-    pub fn outbox(pool: sqlx::PgPool) -> outbox_runtime::Result<Outbox> {
-        Outbox::builder("shop", pool).schema("messaging").build()
+impl Catalogs {
+    fn fake(pages: &[(i64, u32)]) -> Self {
+        Self(Arc::new(Mutex::new(Record {
+            pages: pages.iter().copied().collect(),
+            ..Record::default()
+        })))
+    }
+
+    async fn count_pages(&self, supplier: i64) -> Result<u32> {
+        let pages = self.0.lock().unwrap().pages.get(&supplier).copied();
+        pages.context("the supplier does not answer")
+    }
+
+    async fn import_page(&self, _supplier: i64, page: u32) -> Result<()> {
+        let mut record = self.0.lock().unwrap();
+        if record.failing_page == Some(page) {
+            record.failing_page = None;
+            bail!("the connection was lost");
+        }
+        record.imported.push(page);
+        Ok(())
+    }
+
+    async fn sync(&self, supplier: i64) -> Result<()> {
+        self.import_page(supplier, 0).await
+    }
+
+    async fn clean_up(&self) -> Result<()> {
+        Ok(())
+    }
+
+    fn imported(&self) -> Vec<u32> {
+        self.0.lock().unwrap().imported.clone()
     }
 }
 
-pub mod import {
-    // ANCHOR: enqueue
-    use std::io::ErrorKind;
-    use std::path::PathBuf;
+pub mod imports {
+    use crate::Catalogs;
 
+    // ANCHOR: job
     use anyhow::Result;
-    use outbox_runtime::jobs::{JobHandle, JobState};
     use outbox_runtime::prelude::*;
-    use sqlx::Postgres;
 
     #[domain_event(version = 1, name = "shop.import-requested")]
     pub struct ImportRequested {
-        pub import_id: i64,
-        pub supplier_id: i64,
+        pub supplier: i64,
     }
 
-    /// Returns the id under which the user finds the state.
-    pub async fn start_import(outbox: &Outbox<Postgres>, supplier_id: i64) -> Result<i64> {
-        let mut uow = outbox.begin(MessageContext::new()).await?;
-        let insert = sqlx::query_scalar("INSERT INTO imports DEFAULT VALUES RETURNING id");
-        let import_id = insert.fetch_one(uow.connection().await?).await?;
-        uow.raise(ImportRequested {
-            import_id,
-            supplier_id,
-        })?;
-        let job = uow.job_for("import")?.to_string();
-        let update = sqlx::query("UPDATE imports SET job = $2 WHERE id = $1");
-        let update = update.bind(import_id).bind(job);
-        update.execute(uow.connection().await?).await?;
-        uow.commit().await?;
-        Ok(import_id)
-    }
-
-    pub async fn import_state(outbox: &Outbox<Postgres>, import_id: i64) -> Result<JobState> {
-        let query = sqlx::query_scalar("SELECT job FROM imports WHERE id = $1");
-        let job: String = query.bind(import_id).fetch_one(outbox.pool()).await?;
-        let job: JobHandle = job.parse()?;
-        Ok(outbox.job_statuses([&job]).await?[0].state)
-    }
-    // ANCHOR_END: enqueue
-
-    // ANCHOR: call
-    #[external_call(
-        name = "import.download",
-        on_unknown = repeat,
-        timeout = "30m",
-        concurrency = 4
-    )]
-    async fn download(
-        event: &ImportRequested,
-        State(catalogs): State<Catalogs>,
-    ) -> Result<Vec<String>, CallError> {
-        catalogs.fetch(event.supplier_id).await // takes minutes
-    }
-
-    /// Stands for your client of the suppliers' API. It reads files in this folder.
-    #[derive(Clone)]
-    pub struct Catalogs(pub PathBuf);
-
-    impl Catalogs {
-        async fn fetch(&self, supplier_id: i64) -> Result<Vec<String>, CallError> {
-            let file = self.0.join(format!("{supplier_id}.txt"));
-            match tokio::fs::read_to_string(file).await {
-                Ok(text) => Ok(text.lines().map(String::from).collect()),
-                Err(error) if error.kind() == ErrorKind::InvalidData => {
-                    Err(CallError::permanent(error)) // not retried
-                }
-                Err(error) => Err(CallError::unknown(error)), // retried
-            }
+    #[job(name = "import", timeout = "30m", attempts = 3)]
+    pub async fn import(event: &ImportRequested, job: &Job, api: State<Catalogs>) -> Result<u32> {
+        let pages = api.count_pages(event.supplier).await?;
+        for page in job.progress().unwrap_or(0)..pages {
+            api.import_page(event.supplier, page).await?;
+            job.set_progress(&(page + 1))?;
         }
+        Ok(pages)
     }
-    // ANCHOR_END: call
+    // ANCHOR_END: job
+}
 
-    // ANCHOR: store
-    #[idempotent_handler(
-        consumer = "import",
-        key = "{message_id}",
-        after = download,
-        final_failure = import_failed
-    )]
-    async fn store(
-        event: &ImportRequested,
-        uow: &mut UnitOfWork<'_, Postgres>,
-        Answer(names): Answer<Vec<String>>,
-    ) -> Result<()> {
-        sqlx::query("INSERT INTO imported_products SELECT $1, unnest($2::text[])")
-            .bind(event.import_id)
-            .bind(names)
-            .execute(uow.connection().await?)
-            .await?;
-        Ok(())
+pub mod checks {
+    use anyhow::Result;
+    use outbox_runtime::prelude::*;
+
+    use crate::Catalogs;
+
+    #[domain_event(version = 1, name = "shop.check-requested")]
+    pub struct CheckRequested {
+        pub supplier: i64,
     }
-    // ANCHOR_END: store
 
     // ANCHOR: failure
-    #[domain_event(version = 1, name = "shop.import-failed")]
-    pub struct ImportFailed {
-        pub import_id: i64,
+    #[job(name = "check", attempts = 3, final_failure = check_failed)]
+    pub async fn check(event: &CheckRequested, api: State<Catalogs>) -> Result<()> {
+        if api.count_pages(event.supplier).await? == 0 {
+            anyhow::bail!(HandlerError::permanent("the catalog is empty")); // not retried
+        }
+        Ok(())
     }
 
-    fn import_failed(event: Envelope<ImportRequested>) -> ImportFailed {
-        let import_id = event.import_id;
-        ImportFailed { import_id }
+    #[domain_event(version = 1, name = "shop.check-failed")]
+    pub struct CheckFailed {
+        pub supplier: i64,
+    }
+
+    fn check_failed(event: &CheckRequested) -> CheckFailed {
+        let supplier = event.supplier;
+        CheckFailed { supplier }
     }
     // ANCHOR_END: failure
 }
 
-// ANCHOR: app
-use outbox_runtime::backoff::Backoff;
-use outbox_runtime::inbox::ConsumerOptions;
-use outbox_runtime::retry::RetryPolicy;
+pub mod suppliers {
+    use anyhow::Result;
+    use outbox_runtime::prelude::*;
+    use sqlx::Postgres;
 
-fn with_imports(app: App<sqlx::Postgres>) -> App<sqlx::Postgres> {
-    let backoff = Backoff::new(Duration::from_secs(60), Duration::from_secs(600));
-    let three_attempts = RetryPolicy::new().max_attempts(3).backoff(backoff);
-    let options = ConsumerOptions::default().retry_of("import", three_attempts);
-    app.consumer_options(options)
-        .state(import::Catalogs("catalogs".into()))
+    use crate::Catalogs;
+
+    #[domain_event(version = 1, name = "shop.supplier-added")]
+    pub struct SupplierAdded {
+        pub supplier: i64,
+    }
+
+    // ANCHOR: own_handler
+    #[job(name = "pages.count", own_handler)]
+    async fn count_pages(event: &SupplierAdded, api: State<Catalogs>) -> Result<u32> {
+        api.count_pages(event.supplier).await
+    }
+
+    #[idempotent_handler(consumer = "pages", key = "{message_id}", after = count_pages)]
+    async fn store_pages(
+        event: &SupplierAdded,
+        uow: &mut UnitOfWork<'_, Postgres>,
+        Answer(pages): Answer<u32>,
+    ) -> Result<()> {
+        let update = sqlx::query("UPDATE suppliers SET pages = $2 WHERE id = $1");
+        let update = update.bind(event.supplier).bind(i64::from(pages));
+        update.execute(uow.connection().await?).await?;
+        Ok(())
+    }
+    // ANCHOR_END: own_handler
 }
-// ANCHOR_END: app
 
-// ANCHOR: use_it
-pub fn app(outbox: &db::Outbox) -> anyhow::Result<App<sqlx::Postgres>> {
-    let app = App::new(outbox.clone()); // keep your states and your schedule here
-    Ok(with_imports(app))
+pub mod queues {
+    use anyhow::Result;
+    use outbox_runtime::prelude::*;
+
+    use crate::Catalogs;
+
+    // ANCHOR: turns
+    #[domain_event(version = 1, name = "shop.sync-requested")]
+    pub struct SyncRequested {
+        pub customer: i64,
+        pub supplier: i64,
+    }
+
+    #[job(name = "sync", queue(per = "{event.customer}", each = 2, total = 10))]
+    pub async fn sync(event: &SyncRequested, api: State<Catalogs>) -> Result<()> {
+        api.sync(event.supplier).await
+    }
+    // ANCHOR_END: turns
+
+    // ANCHOR: priority
+    #[domain_event(version = 1, name = "shop.task-requested")]
+    pub enum TaskRequested {
+        Sync { supplier: i64 },
+        CleanUp,
+    }
+
+    #[job(name = "task", timeout = "30m", queue(total = 4, priority = urgency))]
+    pub async fn task(event: &TaskRequested, api: State<Catalogs>) -> Result<()> {
+        match event {
+            TaskRequested::Sync { supplier } => api.sync(*supplier).await,
+            TaskRequested::CleanUp => api.clean_up().await,
+        }
+    }
+
+    fn urgency(event: &TaskRequested) -> u8 {
+        match event {
+            TaskRequested::Sync { .. } => 10,
+            TaskRequested::CleanUp => 0,
+        }
+    }
+    // ANCHOR_END: priority
 }
-// ANCHOR_END: use_it
 
-/// Lines with the word ANCHOR are not copied to the page. The reader's `#[sqlx::test]` runs the migration.
+pub mod endpoints {
+    use anyhow::Result;
+    use outbox_runtime::prelude::*;
+    use sqlx::Postgres;
+
+    use crate::imports::import;
+
+    // ANCHOR: show
+    use outbox_runtime::jobs::{JobId, JobState, Jobs};
+
+    pub async fn show(outbox: &Outbox<Postgres>, user: i64, id: JobId<import>) -> Result<String> {
+        let imports = outbox.jobs::<import>(MessageContext::new(), user)?;
+        let Some(job) = imports.get(id).await? else {
+            return Ok("You have no such import.".to_owned());
+        };
+        Ok(match job.state {
+            JobState::Running => format!("{} pages so far", job.progress::<u32>().unwrap_or(0)),
+            JobState::Done => format!("{} pages", job.result.unwrap_or(0)),
+            state => state.to_string(),
+        })
+    }
+    // ANCHOR_END: show
+
+    // ANCHOR: retry
+    /// Returns `false` if the job is running, or can't run again.
+    pub async fn retry(imports: &Jobs<'_, import, Postgres>, id: JobId<import>) -> Result<bool> {
+        Ok(imports.run_now(id).await? || imports.requeue(id).await?)
+    }
+    // ANCHOR_END: retry
+}
+
+/// Lines with the word ANCHOR are not copied to the page.
 mod test_of_the_page {
     // ANCHOR: test
     use outbox_runtime::jobs::JobState;
+    use outbox_runtime::prelude::*;
     use outbox_runtime::testing::TestApp;
-    use shop::import::{Catalogs, ImportRequested, import_state, start_import};
-    use sqlx::PgPool;
+    use shop::Catalogs;
+    use shop::imports::{ImportRequested, import};
 
     #[ignore = "needs PostgreSQL"] // outside of the ANCHOR
     #[sqlx::test]
-    async fn an_import_is_done_or_fails(pool: PgPool) -> anyhow::Result<()> {
-        sqlx::raw_sql(shop::TABLES).execute(&pool).await?; // outside of the ANCHOR
-        let folder = tempfile::tempdir()?;
-        std::fs::write(folder.path().join("1.txt"), "lamp\ntable")?;
-        let outbox = shop::db::outbox(pool.clone())?;
-        let app = shop::app(&outbox)?.state(Catalogs(folder.path().into()));
-        let app = TestApp::start(app).await?;
+    async fn an_import_is_done_or_fails(pool: sqlx::PgPool) -> anyhow::Result<()> {
+        let outbox = Outbox::builder("shop", pool).schema("messaging").build()?;
+        let api = Catalogs::fake(&[(1, 7)]); // only supplier 1 answers, and has 7 pages
+        let app = TestApp::start(App::new(outbox.clone()).state(api)).await?;
+        let imports = outbox.jobs::<import>(MessageContext::new(), "ada")?;
 
-        let first = start_import(&outbox, 1).await?;
-        let second = start_import(&outbox, 2).await?; // has no file, so each attempt fails
+        let id = imports.enqueue(ImportRequested { supplier: 1 }).await?;
         app.handle_all().await?;
-        app.deliver(&app.published::<ImportRequested>()?[0]).await?; // a duplicate
-        app.handle_all().await?;
+        let job = imports.get(id).await?.unwrap();
+        assert_eq!((job.state, job.result), (JobState::Done, Some(7)));
 
-        assert_eq!(import_state(&outbox, first).await?, JobState::Done);
-        assert_eq!(import_state(&outbox, second).await?, JobState::Failed);
-        let query = sqlx::query_scalar("SELECT name FROM imported_products ORDER BY name");
-        let names: Vec<String> = query.fetch_all(&pool).await?;
-        assert_eq!(names, ["lamp", "table"]);
+        let id = imports.enqueue(ImportRequested { supplier: 2 }).await?;
+        assert!(app.handle_all().await.is_err()); // it reports the dead letter
+        let job = imports.get(id).await?.unwrap();
+        assert_eq!((job.state, job.attempts), (JobState::Failed, 3));
         Ok(())
     }
     // ANCHOR_END: test
 }
 
-mod claims_of_the_page {
+mod claims_of_the_pages {
+    use std::time::Duration;
+
     use anyhow::Result;
-    use outbox_runtime::dead_letters::{ParkedFilter, ParkedState};
-    use outbox_runtime::testing::TestApp;
+    use outbox_runtime::dead_letters::ParkedFilter;
+    use outbox_runtime::jobs::{CancelOutcome, JobHandle, JobState};
+    use outbox_runtime::prelude::*;
+    use outbox_runtime::testing::{TestApp, envelope};
     use sqlx::{PgPool, Postgres};
-    use tempfile::TempDir;
 
-    use super::import::{Catalogs, ImportFailed, ImportRequested, import_state, start_import};
-    use super::*;
+    use crate::Catalogs;
+    use crate::checks::{CheckFailed, CheckRequested, check};
+    use crate::endpoints::{retry, show};
+    use crate::imports::{ImportRequested, import};
+    use crate::queues::{SyncRequested, TaskRequested, sync, task};
+    use crate::suppliers::SupplierAdded;
 
-    /// Supplier 1 has a catalog, 2 has none, and 3 has one that is not text.
-    async fn prepare(pool: PgPool) -> Result<(db::Outbox, App<Postgres>, TempDir)> {
-        sqlx::raw_sql(TABLES).execute(&pool).await?;
-        let folder = tempfile::tempdir()?;
-        std::fs::write(folder.path().join("1.txt"), "lamp")?;
-        std::fs::write(folder.path().join("3.txt"), [0xff])?;
-        let outbox = db::outbox(pool)?;
-        let app = app(&outbox)?.state(Catalogs(folder.path().into()));
-        Ok((outbox, app, folder))
-    }
-
-    async fn statuses(outbox: &db::Outbox) -> Result<Vec<String>> {
-        let query = sqlx::query_scalar("SELECT id FROM imports ORDER BY id");
-        let mut states = Vec::new();
-        for id in query.fetch_all(outbox.pool()).await? {
-            states.push(import_state(outbox, id).await?.to_string());
-        }
-        Ok(states)
-    }
-
-    #[ignore = "needs PostgreSQL"]
-    #[sqlx::test]
-    async fn a_failed_import_has_had_its_attempts_and_can_be_started_again(
-        pool: PgPool,
-    ) -> Result<()> {
-        let (outbox, app, folder) = prepare(pool).await?;
-        let app = TestApp::start(app).await?;
-        for supplier in [2, 3] {
-            start_import(&outbox, supplier).await?;
-            app.handle_all().await?;
-        }
-        let (parked, filter) = (outbox.dead_letters(), ParkedFilter::new());
-        assert_eq!(parked.count(&filter).await?, 0);
-        let discarded = filter.states([ParkedState::Discarded]);
-        let discarded = parked.list(&discarded, None, 10).await?.messages;
-        let mut attempts = Vec::from_iter(discarded.iter().map(|one| one.attempts));
-        attempts.sort_unstable();
-        assert_eq!(attempts, [1, 3]);
-
-        std::fs::write(folder.path().join("2.txt"), "chair")?;
-        app.advance(Duration::from_secs(24 * 3600)).await?;
-        for event in app.published::<ImportRequested>()? {
-            app.deliver(&event).await?;
-        }
-        start_import(&outbox, 2).await?;
-        app.handle_all().await?;
-        assert_eq!(statuses(&outbox).await?, ["failed", "failed", "done"]);
-        assert_eq!(app.published::<ImportFailed>()?.len(), 2);
-        Ok(())
-    }
-
-    #[ignore = "needs PostgreSQL"]
-    #[sqlx::test]
-    async fn a_failing_handler_leaves_a_dead_letter(pool: PgPool) -> Result<()> {
-        let (outbox, app, _folder) = prepare(pool).await?;
-        let app = TestApp::start(app).await?;
-        let refuse = sqlx::raw_sql("ALTER TABLE imported_products ADD CHECK (false)");
-        refuse.execute(outbox.pool()).await?;
-        start_import(&outbox, 1).await?;
-        assert!(app.handle_all().await.is_err());
-        assert_eq!(outbox.dead_letters().count(&ParkedFilter::new()).await?, 1);
-        assert_eq!(statuses(&outbox).await?, ["failed"]);
-        assert_eq!(app.published::<ImportFailed>()?.len(), 0);
-        Ok(())
-    }
-
-    #[ignore = "needs PostgreSQL"]
-    #[sqlx::test]
-    async fn handle_all_does_not_reach_a_high_limit(pool: PgPool) -> Result<()> {
-        let (outbox, app, _folder) = prepare(pool).await?;
-        let options = ConsumerOptions::default().retry(RetryPolicy::new().max_attempts(50));
-        let app = TestApp::start(app.consumer_options(options)).await?;
-        start_import(&outbox, 2).await?;
-        assert!(app.handle_all().await.is_err());
-        let state = &statuses(&outbox).await?[0];
-        assert!(state == "retrying" || state == "running", "{state}");
-        Ok(())
-    }
-
-    #[ignore = "needs PostgreSQL"]
-    #[sqlx::test]
-    async fn a_test_can_lower_the_limit(pool: PgPool) -> Result<()> {
-        let (outbox, app, _folder) = prepare(pool).await?;
-        // ANCHOR: lower_limit
-        use outbox_runtime::{inbox::ConsumerOptions, retry::RetryPolicy};
-
-        let options = ConsumerOptions::default().retry(RetryPolicy::new().max_attempts(2));
-        let app = TestApp::start(app.consumer_options(options)).await?;
-        // ANCHOR_END: lower_limit
-        start_import(&outbox, 2).await?;
-        app.handle_all().await?;
-        assert_eq!(statuses(&outbox).await?, ["failed"]);
-        Ok(())
-    }
-
-    async fn end_of_main(outbox: db::Outbox) -> Result<()> {
-        // ANCHOR: main
-        let app = shop::app(&outbox)?.database_broker();
-        app.run().await?; // until Ctrl-C or SIGTERM
-        // ANCHOR_END: main
-        Ok(())
-    }
-
-    #[ignore = "needs PostgreSQL"]
-    #[tokio::test]
-    async fn main_runs_the_job() -> Result<()> {
-        let pool = book_listings::postgres_database().await;
-        let (outbox, ..) = prepare(pool).await?;
+    /// No worker runs yet. Supplier 1 has three pages, 2 does not answer, and 3 has no pages.
+    async fn prepare(pool: PgPool) -> Result<(Outbox<Postgres>, Catalogs)> {
+        let outbox = Outbox::builder("shop", pool).schema("messaging").build()?;
         outbox.migrate().await?;
-        start_import(&outbox, 1).await?;
-        let started = async {
-            while statuses(&outbox).await? == ["waiting"] {
-                tokio::time::sleep(Duration::from_millis(20)).await;
-            }
-            Ok(())
-        };
-        tokio::select! {
-            ended = end_of_main(outbox.clone()) => panic!("the app has ended: {ended:?}"),
-            started = tokio::time::timeout(Duration::from_secs(60), started) => started?,
+        Ok((outbox, Catalogs::fake(&[(1, 3), (3, 0)])))
+    }
+
+    async fn start(outbox: &Outbox<Postgres>, api: &Catalogs) -> Result<TestApp<Postgres>> {
+        Ok(TestApp::start(App::new(outbox.clone()).state(api.clone())).await?)
+    }
+
+    #[ignore = "needs PostgreSQL"]
+    #[sqlx::test]
+    async fn a_cancelled_import_does_not_run(pool: PgPool) -> Result<()> {
+        let (outbox, api) = prepare(pool).await?;
+        let user = 7;
+        // ANCHOR: use_it
+        let imports = outbox.jobs::<import>(MessageContext::new(), user)?;
+        let id = imports.enqueue(ImportRequested { supplier: 1 }).await?;
+        let job = imports.get(id).await?; // its state, progress and result
+        let outcome = imports.cancel(id).await?;
+        // ANCHOR_END: use_it
+        assert_eq!(job.unwrap().state, JobState::Waiting);
+        assert_eq!(outcome, Some(CancelOutcome::Cancelled));
+        let app = start(&outbox, &api).await?;
+        app.handle_all().await?;
+        assert!(api.imported().is_empty());
+        assert_eq!(show(&outbox, user, id).await?, "cancelled");
+        Ok(())
+    }
+
+    #[ignore = "needs PostgreSQL"]
+    #[sqlx::test]
+    async fn a_retry_continues_from_the_progress(pool: PgPool) -> Result<()> {
+        let (outbox, api) = prepare(pool).await?;
+        api.0.lock().unwrap().failing_page = Some(2);
+        let app = start(&outbox, &api).await?;
+        let user = 7;
+        let context = MessageContext::new();
+        let event = ImportRequested { supplier: 1 };
+        // ANCHOR: enqueue_in
+        let mut tx = outbox.pool().begin().await?;
+        // Run your own statements on `tx` here.
+        let id = outbox
+            .enqueue_in::<import>(&mut tx, context, user, event)
+            .await?;
+        outbox.commit(tx).await?;
+        // ANCHOR_END: enqueue_in
+        app.handle_all().await?;
+        assert_eq!(api.imported(), [0, 1, 2]);
+        assert_eq!(show(&outbox, user, id).await?, "3 pages");
+        assert_eq!(show(&outbox, 8, id).await?, "You have no such import.");
+        Ok(())
+    }
+
+    #[ignore = "needs PostgreSQL"]
+    #[sqlx::test]
+    async fn a_scheduled_and_a_failed_import_run_on_demand(pool: PgPool) -> Result<()> {
+        let (outbox, api) = prepare(pool).await?;
+        let app = start(&outbox, &api).await?;
+        let user = 7;
+        let event = ImportRequested { supplier: 2 };
+        // ANCHOR: enqueue_after
+        let mut uow = outbox.begin(MessageContext::new()).await?;
+        let delay = Duration::from_hours(1);
+        let id = uow.enqueue_after::<import>(user, event, delay).await?;
+        uow.commit().await?;
+        // ANCHOR_END: enqueue_after
+        assert_eq!(show(&outbox, user, id).await?, "scheduled");
+
+        let imports = outbox.jobs::<import>(MessageContext::new(), user)?;
+        assert!(retry(&imports, id).await?);
+        assert!(app.handle_all().await.is_err());
+        assert_eq!(show(&outbox, user, id).await?, "failed");
+
+        api.0.lock().unwrap().pages.insert(2, 1);
+        assert!(retry(&imports, id).await?);
+        app.handle_all().await?;
+        assert_eq!(show(&outbox, user, id).await?, "1 pages");
+        assert!(!retry(&imports, id).await?);
+        Ok(())
+    }
+
+    #[ignore = "needs PostgreSQL"]
+    #[sqlx::test]
+    async fn imports_are_listed_counted_and_cancelled(pool: PgPool) -> Result<()> {
+        let (outbox, _) = prepare(pool).await?;
+        let imports = outbox.jobs::<import>(MessageContext::new(), 7)?;
+        for supplier in 0..52 {
+            imports.enqueue(ImportRequested { supplier }).await?;
         }
+        // ANCHOR: list
+        let active = imports.list(JobState::ACTIVE, None, 50).await?;
+        let failed = imports.list(&[JobState::Failed], None, 50).await?;
+
+        let first_page = imports.list(&[], None, 50).await?; // in all states
+        let last_id = first_page.last().map(|job| job.id);
+        let second_page = imports.list(&[], last_id, 50).await?;
+
+        let counts = imports.count().await?;
+        let waiting = counts.get(&JobState::Waiting).copied().unwrap_or(0);
+        // ANCHOR_END: list
+        assert_eq!([active.len(), failed.len(), second_page.len()], [50, 0, 2]);
+        assert_eq!(waiting, 52);
+
+        let id = active[0].id;
+        // ANCHOR: cancel
+        let outcome = imports.cancel(id).await?; // `None` if the user has no such job
+        let count = imports.cancel_all().await?; // all active jobs of this user
+        // ANCHOR_END: cancel
+        assert_eq!((outcome, count), (Some(CancelOutcome::Cancelled), 51));
+        Ok(())
+    }
+
+    #[ignore = "needs PostgreSQL"]
+    #[sqlx::test]
+    async fn a_final_failure_leaves_no_dead_letter(pool: PgPool) -> Result<()> {
+        let (outbox, api) = prepare(pool).await?;
+        let app = start(&outbox, &api).await?;
+        let checks = outbox.jobs::<check>(MessageContext::new(), 7)?;
+        for (supplier, attempts) in [(2, 3), (3, 1)] {
+            let id = checks.enqueue(CheckRequested { supplier }).await?;
+            app.handle_all().await?;
+            let job = checks.get(id).await?.unwrap();
+            assert_eq!((job.state, job.attempts), (JobState::Failed, attempts));
+        }
+        assert_eq!(outbox.dead_letters().count(&ParkedFilter::new()).await?, 0);
+        assert_eq!(app.published::<CheckFailed>()?.len(), 2);
+        Ok(())
+    }
+
+    #[ignore = "needs PostgreSQL"]
+    #[sqlx::test]
+    async fn a_handler_stores_the_result(pool: PgPool) -> Result<()> {
+        let table = "CREATE TABLE suppliers AS SELECT 1::bigint AS id, 0::bigint AS pages";
+        sqlx::raw_sql(table).execute(&pool).await?;
+        let (outbox, api) = prepare(pool).await?;
+        let app = start(&outbox, &api).await?;
+        let added = envelope(SupplierAdded { supplier: 1 });
+        app.deliver(&added).await?;
+        app.handle_all().await?;
+        let query = sqlx::query_scalar("SELECT pages FROM suppliers");
+        let pages: i64 = query.fetch_one(outbox.pool()).await?;
+        assert_eq!(pages, 3);
+        Ok(())
+    }
+
+    #[ignore = "needs PostgreSQL"]
+    #[sqlx::test]
+    async fn a_test_app_runs_more_jobs_than_the_limits_of_a_queue(pool: PgPool) -> Result<()> {
+        let (outbox, api) = prepare(pool).await?;
+        let app = start(&outbox, &api).await?;
+        let syncs = outbox.jobs::<sync>(MessageContext::new(), "all")?;
+        let tasks = outbox.jobs::<task>(MessageContext::new(), "all")?;
+        for supplier in 0..6 {
+            let customer = supplier % 2;
+            syncs.enqueue(SyncRequested { customer, supplier }).await?;
+            tasks.enqueue(TaskRequested::CleanUp).await?;
+            tasks.enqueue(TaskRequested::Sync { supplier }).await?;
+        }
+        app.handle_all().await?;
+        assert_eq!(syncs.count().await?[&JobState::Done], 6);
+        assert_eq!(tasks.count().await?[&JobState::Done], 12);
+        Ok(())
+    }
+
+    #[ignore = "needs PostgreSQL"]
+    #[sqlx::test]
+    async fn a_handle_shows_and_cancels_a_job(pool: PgPool) -> Result<()> {
+        let (outbox, _) = prepare(pool).await?;
+        // ANCHOR: handle
+        let mut uow = outbox.begin(MessageContext::new()).await?;
+        uow.raise(ImportRequested { supplier: 1 })?;
+        let text = uow.job_for("import")?.to_string(); // store it in your row
+        uow.commit().await?;
+
+        let handle: JobHandle = text.parse()?;
+        let statuses = outbox.job_statuses([&handle]).await?; // one for each handle
+
+        let mut uow = outbox.begin(MessageContext::new()).await?;
+        let outcome = uow.cancel_job(&handle).await?;
+        uow.commit().await?;
+        // ANCHOR_END: handle
+        assert_eq!(statuses[0].state, JobState::Waiting);
+        assert_eq!(outcome, CancelOutcome::Cancelled);
+        Ok(())
     }
 
     #[test]

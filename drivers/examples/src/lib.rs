@@ -2,7 +2,6 @@
 //! `tables.sql` has the tables.
 
 pub mod entities;
-pub mod unique_with_diesel;
 pub mod with_diesel;
 pub mod with_sea_orm;
 pub mod with_tokio_postgres;

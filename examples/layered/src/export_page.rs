@@ -4,11 +4,11 @@ use actix_web::error::{ErrorBadRequest, ErrorConflict, ErrorForbidden, ErrorNotF
 use actix_web::http::header::LOCATION;
 use actix_web::web::{Data, Form, Html, Json, Path, ServiceConfig, get, post};
 use actix_web::{HttpRequest, HttpResponse, Result};
-use outbox_runtime::jobs::{CancelOutcome, JobState};
+use outbox_runtime::jobs::{CancelOutcome, JobId, JobInfo, JobState};
 use outbox_runtime::{Error, Outbox};
 use sqlx::Postgres;
 
-use crate::export::{Export, cancel_export, exports_of, start_export};
+use crate::export::{ExportRequested, export, exports_of};
 use crate::web::{authenticated_user, header, response};
 
 const NOT_FOUND: &str = "You have no such export.";
@@ -21,8 +21,9 @@ pub fn routes(config: &mut ServiceConfig) {
 }
 
 async fn page(outbox: Data<Outbox<Postgres>>, http: HttpRequest) -> Result<Html> {
-    let exports = exports_of(&outbox, member(&http)?, None).await;
-    let rows = String::from_iter(exports.map_err(response)?.iter().map(row));
+    let exports = exports_of(&outbox, member(&http)?).map_err(failure)?;
+    let newest = exports.list(&[], None, 50).await.map_err(failure)?;
+    let rows = String::from_iter(newest.iter().map(row));
     Ok(Html::new(format!(
         r#"<!doctype html>
 <html lang="en">
@@ -39,19 +40,18 @@ async fn page(outbox: Data<Outbox<Postgres>>, http: HttpRequest) -> Result<Html>
     )))
 }
 
-fn row(export: &Export) -> String {
-    let (id, state, attempts) = (export.id, export.state, export.failed_attempts);
-    let title = escape(&export.title);
-    let file = escape(export.file.as_deref().unwrap_or(""));
-    let button = match state {
-        JobState::Scheduled | JobState::Waiting | JobState::Running | JobState::Retrying => {
-            format!(
-                r#"<form method="post" action="/exports/{id}/cancel"><button>Cancel</button></form>"#
-            )
-        }
-        _ => String::new(),
+fn row(job: &JobInfo<export>) -> String {
+    let (id, state, attempts) = (job.id, job.state, job.attempts);
+    let title = escape(job.event.as_ref().map_or("", |event| event.title.as_str()));
+    let link = format!(r#"<a href="/exports/{id}">{state}</a>"#);
+    let file = escape(job.result.as_deref().unwrap_or(""));
+    let button = match JobState::ACTIVE.contains(&state) {
+        true => format!(
+            r#"<form method="post" action="/exports/{id}/cancel"><button>Cancel</button></form>"#
+        ),
+        false => String::new(),
     };
-    format!("<tr><td>{title}<td>{state}<td>{attempts}<td>{file}<td>{button}</tr>\n")
+    format!("<tr><td>{title}<td>{link}<td>{attempts}<td>{file}<td>{button}</tr>\n")
 }
 
 /// For the content of an element, and not for an attribute.
@@ -77,37 +77,43 @@ async fn start(
             "The title must be one line of 1 to 100 characters.",
         ));
     }
-    let started = start_export(&outbox, member, &title).await;
-    started.map(|_| back_to_page()).map_err(response)
+    let exports = exports_of(&outbox, member).map_err(failure)?;
+    let started = exports.enqueue(ExportRequested { member, title }).await;
+    started.map(|_| back_to_page()).map_err(failure)
 }
 
 async fn status(
     outbox: Data<Outbox<Postgres>>,
-    id: Path<i64>,
+    id: Path<JobId<export>>,
     http: HttpRequest,
-) -> Result<Json<Export>> {
-    let found = exports_of(&outbox, member(&http)?, Some(*id)).await;
-    let export = found.map_err(response)?.pop();
-    export.map(Json).ok_or(ErrorNotFound(NOT_FOUND))
+) -> Result<Json<JobInfo<export>>> {
+    let exports = exports_of(&outbox, member(&http)?).map_err(failure)?;
+    let job = exports.get(*id).await.map_err(failure)?;
+    job.map(Json).ok_or(ErrorNotFound(NOT_FOUND))
 }
 
 async fn cancel(
     outbox: Data<Outbox<Postgres>>,
-    id: Path<i64>,
+    id: Path<JobId<export>>,
     http: HttpRequest,
 ) -> Result<HttpResponse> {
-    match cancel_export(&outbox, sender_of_form(&http)?, *id).await {
+    let exports = exports_of(&outbox, sender_of_form(&http)?).map_err(failure)?;
+    match exports.cancel(*id).await {
         Ok(Some(CancelOutcome::Cancelled | CancelOutcome::Stopping)) => Ok(back_to_page()),
         Ok(Some(_)) => Err(ErrorConflict("It is too late to cancel this export.")),
         Ok(None) => Err(ErrorNotFound(NOT_FOUND)),
-        Err(error) if matches!(error.downcast_ref(), Some(Error::CancelRefused(_))) => {
+        Err(error @ Error::CancelRefused(_)) => {
             tracing::warn!(%error, "a cancellation was refused");
             Err(ErrorConflict(
                 "This export can't be cancelled at the moment.",
             ))
         }
-        Err(error) => Err(response(error)),
+        Err(error) => Err(failure(error)),
     }
+}
+
+fn failure(error: Error) -> actix_web::Error {
+    response(error.into())
 }
 
 fn back_to_page() -> HttpResponse {

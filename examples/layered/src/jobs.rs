@@ -7,17 +7,36 @@ use outbox_runtime::prelude::*;
 use sqlx::Postgres;
 // ANCHOR_END: imports
 
-// ANCHOR: raise
+// ANCHOR: job
 #[domain_event(version = 1, name = "SignedUp")]
 pub struct SignedUp {
     pub member: i64,
 }
 
+#[job(name = "mail.welcome", timeout = "1m")]
+async fn welcome(event: &SignedUp, State(mailer): State<Mailer>) -> Result<()> {
+    mailer.welcome(event.member).await?;
+    Ok(())
+}
+// ANCHOR_END: job
+
+// ANCHOR: handle
 #[domain_event(version = 1, name = "TrialEnded")]
 pub struct TrialEnded {
     pub member: i64,
 }
 
+#[idempotent_handler(consumer = "trials.end", key = "{message_id}")]
+async fn end_trial(event: &TrialEnded, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+    let id = event.member;
+    sqlx::query!("UPDATE members SET trial_ends = NULL WHERE id = $1", id)
+        .execute(uow.connection().await?)
+        .await?;
+    Ok(())
+}
+// ANCHOR_END: handle
+
+// ANCHOR: raise
 pub async fn sign_up(outbox: &Outbox<Postgres>, context: MessageContext) -> Result<i64> {
     let mut tx = outbox.pool().begin().await?;
     let insert = sqlx::query!("INSERT INTO members DEFAULT VALUES RETURNING id, trial_ends");
@@ -36,25 +55,6 @@ pub async fn sign_up(outbox: &Outbox<Postgres>, context: MessageContext) -> Resu
     Ok(member)
 }
 // ANCHOR_END: raise
-
-// ANCHOR: handle
-#[idempotent_handler(consumer = "trials.end", key = "{message_id}")]
-async fn end_trial(event: &TrialEnded, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
-    let id = event.member;
-    sqlx::query!("UPDATE members SET trial_ends = NULL WHERE id = $1", id)
-        .execute(uow.connection().await?)
-        .await?;
-    Ok(())
-}
-// ANCHOR_END: handle
-
-// ANCHOR: call
-#[external_call(name = "mail.welcome", on_unknown = repeat, timeout = "1m", handler)]
-async fn welcome(event: &SignedUp, State(mailer): State<Mailer>) -> Result<(), CallError> {
-    let sent = mailer.welcome(event.member).await;
-    sent.map_err(CallError::unknown)
-}
-// ANCHOR_END: call
 
 /// Writes each mail to the standard output.
 #[derive(Clone)]

@@ -122,11 +122,11 @@ pub async fn start_campaign(outbox: &Outbox<Postgres>, members: &[i64]) -> Resul
 // ANCHOR_END: campaign
 
 // ANCHOR: count_down
-#[external_call(name = "invitation", on_unknown = repeat)]
-async fn invite(event: &InvitationDue) -> Result<(), CallError> {
+#[job(name = "invitation", own_handler)]
+async fn invite(event: &InvitationDue) -> Result<(), HandlerError> {
     // Stands for a mail server that rejects some addresses.
     match event.member {
-        ..0 => Err(CallError::permanent("no such mailbox")),
+        ..0 => Err(HandlerError::permanent("no such mailbox")),
         _ => Ok(()),
     }
 }
@@ -136,7 +136,7 @@ async fn invited(event: Envelope<InvitationDue>, uow: &mut UnitOfWork<'_, Postgr
     count_down(uow, event.campaign).await
 }
 
-fn not_invited(event: Envelope<InvitationDue>) -> InvitationFailed {
+fn not_invited(event: &InvitationDue) -> InvitationFailed {
     let campaign = event.campaign;
     InvitationFailed { campaign }
 }

@@ -4,9 +4,9 @@ mod pause;
 
 use anyhow::Result;
 use indicatif::HumanCount;
-use outbox_runtime::inspect::text::option;
+use outbox_runtime::inspect::text::{count, option};
 use outbox_runtime::inspect::{
-    ConsumerStatus, HandlerState, HandlerStatus, ReaderStatus, SubscriberStatus,
+    ConsumerStatus, HandlerState, HandlerStatus, QueueKey, ReaderStatus, Status, SubscriberStatus,
 };
 use serde::Serialize;
 
@@ -128,6 +128,20 @@ impl Report for List<'_> {
     }
 }
 
+fn write_keys(keys: &[QueueKey], text: &mut Text) {
+    for one in keys {
+        let waiting = count(one.waiting, Status::MAX_COUNTED);
+        let limit = match one.is_at_limit {
+            true => ", at its limit `each`",
+            false => "",
+        };
+        text.line(format!(
+            "  key {}: {} running, {waiting} waiting{limit}",
+            one.key, one.running
+        ));
+    }
+}
+
 pub(super) fn write_backlogs(consumers: &[ConsumerStatus], text: &mut Text) {
     for consumer in consumers {
         let counts = consumer
@@ -144,6 +158,10 @@ pub(super) fn write_backlogs(consumers: &[ConsumerStatus], text: &mut Text) {
         // A queue includes the backlog.
         if let Some(queue) = &consumer.job_queue {
             text.line(format!("{}: {queue}.", consumer.name));
+            if let Some(keys) = &queue.busiest_keys {
+                write_keys(keys, text);
+                continue;
+            }
             text.line(match &queue.call {
                 Some(call) => {
                     format!("  The limit of each instance is the `concurrency` of the call {call}.")

@@ -44,7 +44,7 @@ async fn upload(event: &UploadWanted) -> Result<(), CallError> {
 }
 
 /// It leaves a dead letter.
-#[external_call(name = "final.backup", on_unknown = repeat, handler(key = "{message_id}", failure_event = failed))]
+#[external_call(name = "final.backup", on_unknown = repeat, handler)]
 async fn backup(event: &UploadWanted) -> Result<(), CallError> {
     Err(error(event))
 }
@@ -74,7 +74,9 @@ async fn final_failures_are_shown_with_their_errors_and_are_no_problem<DB: TestD
         raise(&fixture.outbox, UploadWanted { file }).await;
     }
     let failures = "SELECT count(*) FROM inbox_failure";
-    fixture.wait_for(failures, 8).await;
+    fixture.wait_for(failures, 4).await;
+    let dead = "SELECT count(*) FROM outbox_parked WHERE state = 'dead'";
+    fixture.wait_for(dead, 4).await;
     let expected = [
         "final.upload 3 the storage has refused file",
         "final.upload 1 the file is empty",

@@ -36,6 +36,7 @@ mod parcels;
 mod passwords;
 mod pause;
 mod progress;
+mod queue_keys;
 #[cfg(all(feature = "monitoring", feature = "nats"))]
 mod relay;
 mod released;

@@ -86,7 +86,7 @@ async fn jobs_are_in_progress_while_they_have_a_worker<DB: TestDatabase>(fixture
     enqueue(&fixture, "v-2", "third").await;
     fixture.wait_for(parked, 3).await;
     expect(url, "second", "waits_behind", "behind an earlier job").await;
-    expect(url, "third", "waits_for_slot", "slot of `concurrency`").await;
+    expect(url, "third", "waits_for_slot", "waits for a free slot").await;
     let video = outbox(url, "trace v-1").await;
     video.check(0, &["running, message 1", "behind an earlier job"]);
 
@@ -244,7 +244,7 @@ async fn a_handler_explains_only_later_events_of_its_consumer<DB: TestDatabase>(
     fixture.run_sql(&rows).await;
     expect(url, "running", "running", "parcel.mail in test: running").await;
     expect(url, "behind", "waits_behind", "behind an earlier job").await;
-    expect(url, "queued", "waits_for_slot", "slot of `concurrency`").await;
+    expect(url, "queued", "waits_for_slot", "waits for a free slot").await;
     assert_eq!(verdict(url, "lost").await, (1, Value::Null));
     // Without a timeout of its own, the handler is not on time, but it still runs.
     fixture

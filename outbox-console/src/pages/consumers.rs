@@ -1,7 +1,7 @@
 use maud::{Html, html};
 use outbox_runtime::inspect::{
-    ActivityPoint, ConsumerStatus, HandlerState, HandlerStatus, ReaderStatus, RunningMessage,
-    Status, text,
+    ActivityPoint, ConsumerStatus, HandlerState, HandlerStatus, QueueKey, ReaderStatus,
+    RunningMessage, Status, text,
 };
 
 use super::messages::of_consumer;
@@ -48,19 +48,36 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     })
 }
 
-/// A sentence for each consumer whose jobs wait for a slot.
+/// A sentence for each consumer whose jobs wait for a slot, and the busiest keys of each queue.
 pub(super) fn job_queues(status: &Status) -> Html {
     html! {
         @for consumer in &status.consumers {
             @if let Some(queue) = &consumer.job_queue {
                 p {
-                    strong { (short(&consumer.name)) } ": " (queue) ". The limit of each instance is the " code { "concurrency" } " of "
-                    @if let Some(call) = &queue.call { "the call " (short(call)) } @else { code { "ConsumerOptions" } }
-                    ". If far fewer jobs run, the instances are busy with other work, and a higher value won't help."
+                    strong { (short(&consumer.name)) } ": " (queue) "."
+                    @if queue.busiest_keys.is_none() {
+                        " The limit of each instance is the " code { "concurrency" } " of "
+                        @if let Some(call) = &queue.call { "the call " (short(call)) } @else { code { "ConsumerOptions" } }
+                        ". If far fewer jobs run, the instances are busy with other work, and a higher value won't help."
+                    }
+                }
+                @if let Some(keys) = queue.busiest_keys.as_ref().filter(|keys| !keys.is_empty()) {
+                    (table(["Busiest keys", "Running", "Waiting"], keys.iter().map(queue_key), ""))
                 }
             }
         }
     }
+}
+
+fn queue_key(key: &QueueKey) -> [Html; 3] {
+    [
+        html! {
+            (short(&key.key))
+            @if key.is_at_limit { small { "at its limit " code { "each" } } }
+        },
+        html! { (key.running) },
+        html! { (status_count(key.waiting)) },
+    ]
 }
 
 fn forget_commands(service: &str, status: &Status) -> Html {
@@ -125,7 +142,7 @@ fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Html; 7] {
             @if status.delay > MAX_AGE { (badge(Tone::Bad, &delay)) } @else { (delay) }
             // A queue includes the backlog.
             @if let Some(queue) = &status.job_queue {
-                small { (count(queue.waiting)) " job(s) wait for a slot" }
+                small { (count(queue.waiting)) " job(s) wait" @if queue.busiest_keys.is_none() { " for a slot" } }
             } @else if let Some(backlog) = &status.backlog {
                 small { (backlog) }
             }

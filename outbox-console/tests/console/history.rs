@@ -41,7 +41,7 @@ pub async fn stage<DB: TestDatabase>(fixture: &Fixture<DB>) -> (RunningApp, Site
         ("VideoUploaded", 7, 1, "handled after"),
         ("VideoWanted", 7, 2, "running, message"),
         ("VideoWanted", 7, 3, "waits behind an earlier job, message"),
-        ("VideoWanted", 8, 1, "slot of <code>concurrency</code>"),
+        ("VideoWanted", 8, 1, "waits for a free slot"),
     ] {
         let process = format!("request-{video}-{sequence}");
         let insert = format!(

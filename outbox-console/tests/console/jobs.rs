@@ -15,6 +15,7 @@ use crate::site::Site;
 on_each_database!(
     jobs_queues_and_failure_events_are_shown,
     final_failures_and_waiting_jobs_are_shown,
+    the_busiest_keys_of_a_queue_are_shown_as_text,
 );
 
 #[domain_event(version = 1)]
@@ -32,7 +33,7 @@ fn failed(_: Envelope<ReportWanted>) -> ReportFailed {
     ReportFailed {}
 }
 
-#[external_call(name = "job.refused", on_unknown = repeat, handler(key = "{message_id}", failure_event = failed))]
+#[external_call(name = "job.refused", on_unknown = repeat, handler)]
 async fn refused(_: &ReportWanted, _: &Call) -> Result<(), CallError> {
     Err(CallError::permanent("status 422"))
 }
@@ -49,15 +50,16 @@ async fn jobs_queues_and_failure_events_are_shown<DB: TestDatabase>(fixture: Fix
         .start()
         .await
         .unwrap();
-    for (table, rows) in [
-        ("inbox_running", 1),
-        ("inbox_rate_turn", 1),
-        ("inbox_failure", 2),
-    ] {
+    for (table, rows) in [("inbox_running", 1), ("inbox_rate_turn", 1)] {
         fixture
             .wait_for(&format!("SELECT count(*) FROM {table}"), rows)
             .await;
     }
+    let dead = "SELECT count(*) FROM outbox_parked WHERE state = 'dead'";
+    fixture.wait_for(dead, 2).await;
+    // Version 0.1.28 has raised events beside dead letters.
+    let raised = "INSERT INTO inbox_failure SELECT id, 'ReportFailed', false, false FROM outbox_parked WHERE state = 'dead'";
+    fixture.run_sql(raised).await;
     let site = Site::start(Console::new(&fixture.outbox)).await;
     site.get("overview").await.check(200, &["Running jobs"]);
     let parts = [
@@ -131,4 +133,40 @@ async fn final_failures_and_waiting_jobs_are_shown<DB: TestDatabase>(fixture: Fi
         .await;
     let page = site.get(&format!("process?id={}", process[0])).await;
     page.check(200, &["failed for good, message", "no room for"]);
+}
+
+#[domain_event(version = 1)]
+struct SyncWanted {
+    customer: u8,
+}
+
+#[external_call(name = "keyed.sync", on_unknown = repeat, timeout = "1h", queue(per = "{event.customer}", each = 1, total = 1), handler)]
+async fn sync(_: &SyncWanted) -> Result<(), CallError> {
+    pending().await
+}
+
+async fn the_busiest_keys_of_a_queue_are_shown_as_text<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let app = App::new(fixture.outbox.clone())
+        .without_table_check::<outbox_tests::bank::Account>()
+        .select_consumers(|name| name == "keyed.sync");
+    let app = app.broker(DatabaseBroker::new(&fixture.outbox)).start();
+    let _app = app.await.unwrap();
+    for customer in [1, 2] {
+        raise(&fixture.outbox, SyncWanted { customer }).await;
+        fixture
+            .wait_for("SELECT count(*) FROM inbox_place", 1)
+            .await;
+    }
+    let lanes = "SELECT count(*) FROM outbox_parked_lane";
+    fixture.wait_for(lanes, 2).await;
+    let markup = "UPDATE outbox_parked_lane SET queue_key = '<i>two' WHERE queue_key = '2'";
+    fixture.run_sql(markup).await;
+    let site = Site::start(Console::new(&fixture.outbox)).await;
+    let parts = [
+        "its queue has 1 running",
+        "Busiest keys",
+        "at its limit",
+        "&lt;i&gt;two",
+    ];
+    site.get("consumers").await.check(200, &parts);
 }

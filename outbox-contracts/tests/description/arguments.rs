@@ -95,10 +95,20 @@ const OTHERS: &[(&str, &str, &str)] = &[
     ),
     (
         "external_call",
-        "concurrency crate rate_limit timeout",
+        "attempts backoff concurrency crate each max_age per priority queue rate_limit timeout total",
         "they decide only when a request runs",
     ),
+    (
+        "external_call",
+        "unique",
+        "its key is stored only in the lanes of waiting jobs",
+    ),
     ("external_call", "handler", "it is described as a handler"),
+    (
+        "job",
+        "attempts backoff concurrency crate final_failure handler max_age name own_handler queue rate_limit timeout unique without_tenant",
+        "it is described as a call and its handler",
+    ),
     (
         "idempotent_handler",
         "crate grouped shared_key timeout",
@@ -106,7 +116,7 @@ const OTHERS: &[(&str, &str, &str)] = &[
     ),
     (
         "idempotent_handler",
-        "expires_after failure_event final_failure first late",
+        "attempts backoff expires_after final_failure first late max_age",
         "they decide only about future messages",
     ),
     (

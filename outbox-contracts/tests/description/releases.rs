@@ -285,7 +285,7 @@ releases! {
     stream { on!(Sent, "mail", "{message_id}", sequence(of = "{event.id}", late = skip)); }
     stream_of { on!(Sent, "mail", "{message_id}", sequence(of = "{aggregate_id}", late = skip)); }
     stream_gaps { on!(Sent, "mail", "{message_id}", sequence(of = "{event.id}", number = event.entry, late = skip, gap = wait)); }
-    failing { paid!(); call!("send" -> i64, "mail", failure_event = failed); fn failed(_: Envelope<Sent>) -> Paid { Paid { id: 1, cents: 0 } } }
+    failing { paid!(); call!("send" -> i64, "mail", final_failure = failed); fn failed(_: Envelope<Sent>) -> Paid { Paid { id: 1, cents: 0 } } }
     call { call!("send" -> i64, "mail"); }
     call_once {
         #[external_call(name = "send", on_unknown = operator)]

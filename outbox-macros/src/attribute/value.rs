@@ -71,6 +71,18 @@ impl Argument {
         duration
     }
 
+    /// An integer from 1 to `max`.
+    pub(crate) fn count(&self, max: u32, diagnostics: &Diagnostics) -> Option<u32> {
+        let literal: LitInt = self.assigned(diagnostics, "an integer")?;
+        let number = literal.base10_parse().ok();
+        let number = number.filter(|number| (1..=max).contains(number));
+        if number.is_none() {
+            let message = format!("`{}` must be between 1 and {max}, got {literal}", self.key);
+            diagnostics.error(&literal, message);
+        }
+        number
+    }
+
     /// A schema version.
     pub(crate) fn version(&self, diagnostics: &Diagnostics) -> Option<u32> {
         let literal: LitInt = self.assigned(diagnostics, "an integer")?;

@@ -1,15 +1,13 @@
 //! The generated code around an external call.
 
-use std::time::Duration;
-
-use proc_macro2::{Span, TokenStream};
+use proc_macro2::{Literal, Span, TokenStream};
 use quote::{format_ident, quote, quote_spanned};
 use syn::spanned::Spanned;
 use syn::{ExprPath, Type};
 
 use crate::item::function::text;
 use crate::item::{error_span, probe, unraw};
-use crate::output::{describe, option, register, required_states, state_argument};
+use crate::output::{describe, duration, option, register, required_states, state_argument};
 use crate::runtime_path::RuntimePath;
 
 use super::model::{ExternalCall, OnUnknown};
@@ -20,20 +18,22 @@ pub(super) fn expand(call: &ExternalCall, runtime: &RuntimePath) -> TokenStream 
         visibility,
         ident,
         name,
-        concurrency,
         event,
         answer,
         ..
     } = call;
+    let is_job = call.is_job;
     let timeout = duration(call.timeout);
+    let concurrency = Literal::u32_unsuffixed(call.concurrency);
     let spacing = option(call.spacing);
+    let queue = call.queue.expand(is_job, event, runtime);
+    let retry = option(call.retry.map(|retry| retry.expand(runtime)));
+    let job = matches!(call.on_unknown, OnUnknown::Repeat).then(|| declare_job(call, runtime));
     let states = required_states(&call.states, runtime);
-    let send = request(
-        call,
-        ident.span(),
-        runtime,
-        |arguments| quote!(__CODEC.found(#ident(#arguments).await)),
-    );
+    let send = request(call, ident.span(), runtime, |arguments| match is_job {
+        true => run_job(&quote!(#ident(#arguments).await), ident.span(), runtime),
+        false => quote!(__CODEC.found(#ident(#arguments).await)),
+    });
     let on_unknown = match &call.on_unknown {
         OnUnknown::Retry(within) => {
             let within = duration(*within);
@@ -61,12 +61,14 @@ pub(super) fn expand(call: &ExternalCall, runtime: &RuntimePath) -> TokenStream 
 
         #[doc(hidden)]
         #[allow(non_camel_case_types)]
+        #[derive(::core::fmt::Debug, ::core::clone::Clone, ::core::marker::Copy, ::core::cmp::PartialEq, ::core::cmp::Eq, ::core::hash::Hash)]
         #visibility enum #ident {}
 
         const _: () = {
             const __CODEC: #runtime::AnswerCodec<#answer> = <#answer as #runtime::StorableAnswer>::CODEC;
             #states
             #facts
+            #job
 
             impl #runtime::Returns<#answer> for #ident {
                 const CODEC: #runtime::AnswerCodec<#answer> = __CODEC;
@@ -77,9 +79,12 @@ pub(super) fn expand(call: &ExternalCall, runtime: &RuntimePath) -> TokenStream 
                     name: #name,
                     function: #function,
                     on_unknown: #runtime::OnUnknown::#on_unknown,
+                    is_job: #is_job,
                     timeout: #timeout,
+                    retry: #retry,
                     concurrency: #concurrency,
                     spacing: #spacing,
+                    #queue
                     send: #send,
                     check_answer: |__json| __CODEC.check(__json),
                     trace: __CODEC.trace,
@@ -87,6 +92,45 @@ pub(super) fn expand(call: &ExternalCall, runtime: &RuntimePath) -> TokenStream 
                 };
             }
         };
+    }
+}
+
+/// Converts the `result` of a job. Method lookup finds out which traits its error has.
+fn run_job(result: &TokenStream, function: Span, runtime: &RuntimePath) -> TokenStream {
+    let span = error_span(function);
+    let runtime = runtime.at(span);
+    quote_spanned! {span=>
+        match #result {
+            ::core::result::Result::Ok(__answer) => __CODEC.found(::core::result::Result::Ok(__answer)),
+            ::core::result::Result::Err(__error) => {
+                #[allow(unused_imports)]
+                use #runtime::{KindKnown as _, KindUnknown as _, WrapsError as _, WrapsNothing as _};
+                let __kind = (&#runtime::KindOf(&__error)).failure_kind();
+                let __verdict = (&#runtime::KindOf(&__error)).wrapped_verdict();
+                return ::core::result::Result::Err(#runtime::job_failed(__kind, __verdict, __error));
+            }
+        }
+    }
+}
+
+/// Implements `DeclaredJob`. rustc refuses a private type as the associated type of a public function's type, so a bound
+/// provides the event and the answer.
+fn declare_job(call: &ExternalCall, runtime: &RuntimePath) -> TokenStream {
+    let ExternalCall {
+        ident,
+        event,
+        answer,
+        ..
+    } = call;
+    quote! {
+        impl<__Event, __Output> #runtime::DeclaredJob for #ident
+        where
+            ::core::option::Option<(#event, #answer)>: ::core::iter::IntoIterator<Item = (__Event, __Output)>,
+            Self: #runtime::CallFor<__Event> + #runtime::Returns<__Output>,
+        {
+            type Event = __Event;
+            type Output = __Output;
+        }
     }
 }
 
@@ -201,9 +245,4 @@ fn ask(call: &ExternalCall, function: &ExprPath, runtime: &RuntimePath) -> Token
 
         #request
     }}
-}
-
-fn duration(duration: Duration) -> TokenStream {
-    let (seconds, nanos) = (duration.as_secs(), duration.subsec_nanos());
-    quote!(::core::time::Duration::new(#seconds, #nanos))
 }

@@ -1,8 +1,9 @@
-//! `#[external_call]`.
+//! `#[external_call]`, and its short form `#[job]`.
 
 mod attr;
 mod expand;
 mod model;
+mod queue;
 mod rate;
 mod validate;
 
@@ -17,12 +18,20 @@ use crate::output;
 use self::attr::CallAttribute;
 
 pub(crate) fn external_call(arguments: TokenStream, tokens: TokenStream) -> TokenStream {
+    generate(arguments, tokens, false)
+}
+
+pub(crate) fn job(arguments: TokenStream, tokens: TokenStream) -> TokenStream {
+    generate(arguments, tokens, true)
+}
+
+fn generate(arguments: TokenStream, tokens: TokenStream, is_job: bool) -> TokenStream {
     let item: Item = match syn::parse2(tokens.clone()) {
         Ok(item) => item,
         Err(error) => return output::unparsable(tokens, &error),
     };
     let diagnostics = Diagnostics::new();
-    let attribute = CallAttribute::read(arguments, &diagnostics);
+    let attribute = CallAttribute::read(arguments, is_job, &diagnostics);
     let model = validate::validate(&item, &attribute, &diagnostics);
     // The handler's `after` needs a type of this name.
     let stub = match (&item, diagnostics.first_error()) {

@@ -4,16 +4,24 @@ use std::time::Duration;
 
 use syn::{ExprPath, Ident, Type, Visibility};
 
+use crate::retry::Retry;
+
+use super::queue::Queue;
+
 /// A valid external call.
 pub(super) struct ExternalCall {
+    /// Whether its attribute is `#[job]`.
+    pub(super) is_job: bool,
     pub(super) visibility: Visibility,
     pub(super) ident: Ident,
     pub(super) name: String,
     pub(super) on_unknown: OnUnknown,
     pub(super) timeout: Duration,
-    pub(super) concurrency: usize,
+    pub(super) retry: Option<Retry>,
+    pub(super) concurrency: u32,
     /// The microseconds between two requests.
     pub(super) spacing: Option<i64>,
+    pub(super) queue: Queue,
     /// Whether the program must have a handler for it.
     pub(super) needs_handler: bool,
     pub(super) event: Type,

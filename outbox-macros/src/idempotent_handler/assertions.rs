@@ -8,10 +8,10 @@ use syn::{Ident, Type};
 
 use crate::item::error_span;
 use crate::runtime_path::RuntimePath;
-use crate::template::{access, refuse_offsets};
+use crate::template::{access, reads_event, refuse_offsets};
 
 use super::check::Check;
-use super::expand::{key_has, reads_event};
+use super::expand::key_has;
 use super::model::Handler;
 
 pub(super) fn of(handler: &Handler, runtime: &RuntimePath) -> TokenStream {

@@ -10,6 +10,7 @@ use syn::{Ident, LitStr, Path};
 
 use crate::attribute::{Arguments, Syntax, hints};
 use crate::diagnostics::Diagnostics;
+use crate::retry::{ATTEMPTS_REMEDY, Retry};
 use crate::runtime_path::RuntimePath;
 
 use super::check::Check;
@@ -22,9 +23,11 @@ const SYNTAX: Syntax = Syntax {
         "consumer = \"inventory.reserve-stock\"",
         "versions = 1..=2",
         "timeout = \"30s\"",
+        "attempts = 3",
+        "backoff = \"15s\"",
+        "max_age = \"3d\"",
         "after = charge",
         "final_failure = failed",
-        "failure_event = failed",
         "renamed_from = \"old-name\"",
         "shared_key",
         "offset_in_key",
@@ -43,8 +46,8 @@ const SYNTAX: Syntax = Syntax {
             "write `key = \"{message_id}\"` to handle each message once, or a business key such as `key = \"{event.order_id}\"`",
         ),
         ("start", hints::START),
-        ("final_failure", failure_event::FINAL_REMEDY),
-        ("failure_event", failure_event::REMEDY),
+        ("final_failure", failure_event::REMEDY),
+        ("attempts", ATTEMPTS_REMEDY),
         (
             "grouped",
             "write `grouped` alone, and set the size with `ConsumerOptions::batch_size`",
@@ -109,6 +112,7 @@ pub(super) struct HandlerAttribute {
     /// `None` for no timeout.
     pub(super) timeout: Option<Duration>,
     pub(super) is_timeout_set: bool,
+    pub(super) retry: Option<Retry>,
     pub(super) after: Option<Path>,
     pub(super) is_after_missing: bool,
     pub(super) failure_event: Option<FailureEvent>,
@@ -147,6 +151,7 @@ impl HandlerAttribute {
                 None => Some(DEFAULT_TIMEOUT),
             },
             is_timeout_set: arguments.get("timeout").is_some(),
+            retry: Retry::read(&arguments, diagnostics),
             after: arguments.get("after").and_then(|argument| {
                 argument.assigned(diagnostics, "the function of an external call")
             }),

@@ -1,16 +1,16 @@
 //! The generated code around a handler.
 
-use std::time::Duration;
-
 use proc_macro2::TokenStream;
 use quote::{ToTokens, quote, quote_spanned};
 use syn::spanned::Spanned;
-use syn::{Generics, Ident, LitStr, Type};
+use syn::{Generics, Ident};
 
 use crate::item::{error_span, unraw};
-use crate::output::{describe, option, register, required_states, state_argument};
+use crate::output::{
+    describe, option, optional_duration, register, required_states, state_argument,
+};
 use crate::runtime_path::RuntimePath;
-use crate::template::{Template, access, fill};
+use crate::template::message_function;
 
 use super::after;
 use super::assertions::{self, of_events};
@@ -18,7 +18,12 @@ use super::attr::Start;
 use super::model::{Database, Handler};
 
 pub(super) fn expand(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
-    let key = key(handler, runtime);
+    let key = message_function(
+        "__key",
+        (&handler.template, &handler.literal),
+        &handler.signature.event,
+        runtime,
+    );
     let states = required_states(&handler.signature.states, runtime);
     let after = handler
         .after
@@ -62,79 +67,6 @@ fn facts(handler: &Handler, runtime: &RuntimePath) -> Option<TokenStream> {
             }
         }
     })
-}
-
-fn key(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
-    let open =
-        reads_event(&handler.template).then(|| open_event(&handler.signature.event, runtime));
-    let text = fill_from_message(&handler.template, &handler.literal, runtime);
-    quote! {
-        fn __key(
-            message: &#runtime::Message,
-        ) -> ::core::result::Result<#runtime::String, #runtime::HandlerError> {
-            #open
-            let key = #text;
-            key.map_err(#runtime::HandlerError::permanent)
-        }
-    }
-}
-
-pub(super) fn reads_event(template: &Template) -> bool {
-    template
-        .placeholders()
-        .any(|path| path.first().is_some_and(|first| first == "event"))
-}
-
-/// Decodes `message` into the variable `event`.
-pub(super) fn open_event(event: &Type, runtime: &RuntimePath) -> TokenStream {
-    let span = error_span(event.span());
-    let runtime = runtime.at(span);
-    let decode = quote_spanned!(span=> <#event as #runtime::EventSet>::__open);
-    quote_spanned!(span=> let event = #runtime::open(message, #decode)?;)
-}
-
-/// Fills a template from the variables `message` and `event`.
-pub(super) fn fill_from_message(
-    template: &Template,
-    literal: &LitStr,
-    runtime: &RuntimePath,
-) -> TokenStream {
-    fill(template, literal, runtime, |path| {
-        match path.split_first() {
-            Some((first, rest)) if first == "event" => {
-                let fields = access(rest, literal);
-                quote!(&event.event #fields)
-            }
-            Some((first, _)) => metadata(first),
-            None => TokenStream::new(),
-        }
-    })
-}
-
-/// An expression of the type `Option<Duration>`.
-pub(super) fn optional_duration(duration: Option<Duration>) -> TokenStream {
-    match duration {
-        Some(duration) => {
-            let (seconds, nanos) = (duration.as_secs(), duration.subsec_nanos());
-            quote!(::core::option::Option::Some(::core::time::Duration::new(#seconds, #nanos)))
-        }
-        None => quote!(::core::option::Option::None),
-    }
-}
-
-/// A reference to a field of the envelope.
-fn metadata(name: &str) -> TokenStream {
-    let of_aggregate = |field: TokenStream| quote!(&message.metadata.aggregate.as_ref().map(|aggregate| &aggregate.#field));
-    match name {
-        "message_id" => quote!(&message.metadata.message_id),
-        "correlation_id" => quote!(&message.metadata.correlation_id),
-        "causation_id" => quote!(&message.metadata.causation_id),
-        "event_type" => quote!(&message.metadata.event_type),
-        "schema_version" => quote!(&message.metadata.schema_version),
-        "aggregate_id" => of_aggregate(quote!(aggregate_id)),
-        "aggregate_type" => of_aggregate(quote!(aggregate_type)),
-        _ => of_aggregate(quote!(sequence)),
-    }
 }
 
 fn call(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
@@ -266,7 +198,9 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
         .iter()
         .map(|failure| failure.expand(event, runtime));
     let empty = handler.is_empty.then(|| quote!(&#runtime::EmptyHandler));
-    let others = check.chain(failure).chain(empty);
+    let retry = handler.retry.map(|retry| retry.expand(runtime));
+    let retry = retry.map(|rule| quote!(&#rule));
+    let others = check.chain(failure).chain(empty).chain(retry);
     let entries = match &signature.database {
         Database::Concrete(database) => {
             let span = error_span(database.span());

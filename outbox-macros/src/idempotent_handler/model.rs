@@ -6,6 +6,7 @@ use std::time::Duration;
 use proc_macro2::TokenStream;
 use syn::{Generics, Ident, LitStr, Path, Type};
 
+use crate::retry::Retry;
 use crate::template::Template;
 
 use super::attr::Start;
@@ -33,6 +34,7 @@ pub(super) struct Handler {
     /// `None` for no timeout.
     pub(super) timeout: Option<Duration>,
     pub(super) is_timeout_set: bool,
+    pub(super) retry: Option<Retry>,
     /// The external call.
     pub(super) after: Option<Path>,
     pub(super) failure_event: Option<FailureEvent>,

@@ -3,26 +3,13 @@
 use quote::ToTokens;
 use syn::{Item, LitStr};
 
-use crate::attribute::{closest, hints};
 use crate::diagnostics::Diagnostics;
 use crate::item::{check_consumer, head, kind, unraw};
-use crate::template::Template;
+use crate::template::read_for_message;
 
 use super::attr::HandlerAttribute;
 use super::model::Handler;
 use super::signature;
-
-/// The fields of an envelope that a key can contain.
-pub(super) const ENVELOPE_FIELDS: [&str; 8] = [
-    "message_id",
-    "correlation_id",
-    "causation_id",
-    "aggregate_id",
-    "aggregate_type",
-    "event_type",
-    "schema_version",
-    "sequence",
-];
 
 pub(super) fn validate(
     item: &Item,
@@ -32,10 +19,12 @@ pub(super) fn validate(
     for consumer in attribute.consumer.iter().chain(&attribute.renamed_from) {
         check_consumer(consumer, diagnostics);
     }
-    let template = attribute
-        .key
-        .as_ref()
-        .map(|literal| (literal.clone(), key(literal, "{message_id}", diagnostics)));
+    let template = attribute.key.as_ref().map(|literal| {
+        (
+            literal.clone(),
+            read_for_message(literal, "{message_id}", diagnostics),
+        )
+    });
     let Item::Fn(function) = item else {
         diagnostics.error(
             head(item),
@@ -108,6 +97,7 @@ pub(super) fn validate(
         versions: attribute.versions.clone(),
         timeout: attribute.timeout,
         is_timeout_set: attribute.is_timeout_set,
+        retry: attribute.retry,
         after: attribute.after.clone(),
         failure_event: attribute.failure_event.clone(),
         check: attribute.check.clone(),
@@ -127,50 +117,4 @@ fn check_batch(attribute: &HandlerAttribute, remedy: &str, diagnostics: &Diagnos
         tokens,
         format!("`{name}` needs a handler of single messages; remove it, or {remedy}"),
     );
-}
-
-/// Reads a template with the placeholders of a key. `example` is a suitable one.
-pub(super) fn key(literal: &LitStr, example: &str, diagnostics: &Diagnostics) -> Template {
-    let template = Template::read(literal, example, diagnostics);
-    for path in template.placeholders() {
-        let text = path.join(".");
-        match path {
-            [first] if ENVELOPE_FIELDS.contains(&first.as_str()) => {}
-            [first, _, ..] if first == "event" => {}
-            [first] if first == "event" => diagnostics.error(
-                literal,
-                "`{event}` is not a field; write a field of the event, such as `{event.order_id}`",
-            ),
-            [first, ..] if ENVELOPE_FIELDS.contains(&first.as_str()) => diagnostics.error(
-                literal,
-                format!("`{{{first}}}` has no fields; write `{{{first}}}` instead of `{{{text}}}`"),
-            ),
-            _ => diagnostics.error(literal, unknown_placeholder(&text)),
-        }
-    }
-    template
-}
-
-fn unknown_placeholder(text: &str) -> String {
-    let name = text
-        .trim_start_matches("envelope.")
-        .trim_start_matches("metadata.");
-    let first = name.split('.').next().unwrap_or(name);
-    let hint = match closest(name, ENVELOPE_FIELDS.into_iter()) {
-        Some(field) => Some(format!("did you mean `{{{field}}}`?")),
-        None => hints::find(hints::PLACEHOLDER, first).map(|hint| format!("{hint}.")),
-    };
-    if let Some(hint) = hint {
-        return format!(
-            "unknown placeholder `{{{text}}}`; {hint} Fields of the event start with `event.`"
-        );
-    }
-    let known: Vec<_> = ENVELOPE_FIELDS
-        .iter()
-        .map(|field| format!("`{{{field}}}`"))
-        .collect();
-    format!(
-        "unknown placeholder `{{{text}}}`; write `{{event.{text}}}` for a field of the event, or one of {}",
-        known.join(", ")
-    )
 }

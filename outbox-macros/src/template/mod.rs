@@ -5,6 +5,7 @@
 //! then it is clear where one value ends and the next one begins.
 
 mod expand;
+mod message;
 mod offset;
 
 use std::str::Chars;
@@ -14,6 +15,9 @@ use syn::LitStr;
 use crate::diagnostics::Diagnostics;
 
 pub(crate) use expand::{access, fill, member};
+pub(crate) use message::{
+    fill_from_message, message_function, open_event, read_for_message, reads_event,
+};
 pub(crate) use offset::{refuse_offset_in_id, refuse_offsets};
 
 /// A parsed template.

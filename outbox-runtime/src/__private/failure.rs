@@ -1,6 +1,8 @@
 use std::error::Error;
+use std::iter::successors;
+use std::time::Duration;
 
-use crate::handler::{Classify, FailureKind, HandlerError};
+use crate::handler::{CallError, Classify, FailureKind, HandlerError, RequestError};
 
 /// Lets generated code find out whether a handler's error implements [`Classify`].
 ///
@@ -45,8 +47,59 @@ impl<E: Into<Box<dyn Error + Send + Sync>>> HandlerFailure for E {}
 
 /// Creates the error of a failed handler.
 pub fn failed<E: HandlerFailure>(kind: FailureKind, error: E) -> HandlerError {
-    match kind {
-        FailureKind::Transient => HandlerError::transient(error),
-        FailureKind::Permanent => HandlerError::permanent(error),
+    let source: Box<dyn Error + Send + Sync> = error.into();
+    let own = source.downcast_ref::<HandlerError>();
+    let delay = own.map_or(Duration::ZERO, |own| own.delay);
+    HandlerError::new(kind, delay, source)
+}
+
+/// The kind and the delay of the outermost [`HandlerError`] or [`CallError`] in a chain of sources.
+type Verdict = Option<(FailureKind, Duration)>;
+
+fn verdict(error: &(dyn Error + 'static)) -> Verdict {
+    successors(Some(error), |&error| error.source()).find_map(|error| {
+        match error.downcast_ref::<HandlerError>() {
+            Some(own) => Some((own.failure_kind(), own.delay)),
+            None => error.downcast_ref::<CallError>().map(CallError::verdict),
+        }
+    })
+}
+
+/// Implemented for types such as `anyhow::Error`, whose conversion to a `Box` hides the type of the error inside.
+pub trait WrapsError {
+    /// What the wrapped error asks for.
+    fn wrapped_verdict(&self) -> Verdict;
+}
+
+impl<E: AsRef<dyn Error + Send + Sync>> WrapsError for KindOf<'_, E> {
+    fn wrapped_verdict(&self) -> Verdict {
+        verdict(self.0.as_ref())
     }
+}
+
+/// Implemented for all errors.
+pub trait WrapsNothing {
+    /// `None`.
+    fn wrapped_verdict(&self) -> Verdict {
+        None
+    }
+}
+
+impl<E> WrapsNothing for &KindOf<'_, E> {}
+
+/// Creates the error of a failed job. `kind` is that of [`Classify`].
+pub fn job_failed<E: HandlerFailure>(
+    kind: FailureKind,
+    wrapped: Verdict,
+    error: E,
+) -> RequestError {
+    let source: Box<dyn Error + Send + Sync> = error.into();
+    let asked = wrapped.or_else(|| verdict(&*source));
+    let asked = asked.filter(|_| kind == FailureKind::Transient);
+    let (kind, delay) = asked.unwrap_or((kind, Duration::ZERO));
+    let source = match source.downcast::<CallError>() {
+        Ok(error) => (*error).into_source(),
+        Err(other) => other,
+    };
+    HandlerError::new(kind, delay, source).into()
 }

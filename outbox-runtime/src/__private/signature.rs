@@ -77,6 +77,13 @@ forms! {
         note = "convert other errors with `CallError::not_sent` or `CallError::unknown`"
     )]
     CallOutput[T]: Result<T, CallError> => T;
+
+    /// The return type of a job.
+    #[diagnostic::on_unimplemented(
+        message = "a job must return a `Result`, such as `anyhow::Result<{Self}>`",
+        label = "invalid return type"
+    )]
+    JobOutput[T, E]: Result<T, E> => T;
 }
 
 /// The value of a state.

@@ -37,7 +37,7 @@ pub enum AppError {
     /// No messages are lost. Unfinished messages are processed after the next start.
     #[error("shutdown timed out after {deadline:?}: {unfinished}")]
     Deadline {
-        /// The time limit.
+        /// The time limit that was exceeded. That of handlers is three quarters of the shutdown deadline.
         deadline: Duration,
         /// The unfinished work.
         unfinished: String,

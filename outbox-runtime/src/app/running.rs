@@ -97,6 +97,11 @@ pub(super) struct AppParts {
     pub(super) span: Span,
 }
 
+/// The part of the shutdown deadline that handlers get.
+pub(super) fn grace_period(deadline: Duration) -> Duration {
+    deadline / 4 * 3
+}
+
 /// The readiness key of the app itself.
 pub(super) const APP: &str = "app";
 
@@ -213,18 +218,21 @@ impl RunningApp {
     ///
     /// # Errors
     /// [`AppError::Deadline`] if the shutdown takes longer than [`App::shutdown_deadline`](super::App::shutdown_deadline).
-    /// The unfinished work is cancelled. Its messages are processed after the next start.
+    /// The unfinished work is cancelled. Its messages are processed after the next start. It is no error if only jobs are
+    /// interrupted, which are external calls with `on_unknown = repeat`: the next instance starts them again.
     ///
     /// # Cancel safety
     /// Cancelling it cancels all work immediately.
     pub async fn shutdown(mut self) -> Result<(), AppError> {
         self.begin_shutdown();
         let mut unfinished = Vec::new();
+        let mut deadline = grace_period(self.deadline);
         let limit = self.deadline.saturating_add(REPORT_TIMEOUT);
         if tokio::time::timeout(limit, self.runner.finish())
             .await
             .is_err()
         {
+            deadline = self.deadline;
             unfinished.push(format!("{} part(s) did not stop", self.runner.len()));
             self.runner.cancel();
             self.runner.finish().await;
@@ -239,7 +247,7 @@ impl RunningApp {
             return Ok(());
         }
         Err(AppError::Deadline {
-            deadline: self.deadline,
+            deadline,
             unfinished: unfinished.join("; "),
         })
     }
@@ -302,7 +310,7 @@ async fn run_consumer(
 ) -> Result<(), String> {
     supervise("consumer", &health, &stop, || async {
         let result = consumer.run(stop.clone()).await;
-        result.map_err(|error| error.to_string())
+        result.map_err(|error| error.without_deadline())
     })
     .await
 }

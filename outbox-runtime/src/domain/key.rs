@@ -41,6 +41,18 @@ impl KeyWriter {
         Self::default()
     }
 
+    /// A key after its tenant, of limited length.
+    pub(crate) fn within(tenant: Option<&str>, key: &str) -> String {
+        let mut all = Self::new();
+        if let Some(tenant) = tenant {
+            all.value(tenant);
+            all.literal("/");
+        }
+        all.literal(key);
+        // Formatting a text can't fail.
+        all.finish().unwrap_or_default()
+    }
+
     pub(crate) fn with_capacity(bytes: usize) -> Self {
         Self {
             key: String::with_capacity(bytes),

@@ -5,8 +5,11 @@ use futures_util::future::BoxFuture;
 
 use super::call_error::CallError;
 use super::failure::HandlerError;
+use super::queue::{OfMessage, QueueRule};
 use super::state::{StateRequirement, States};
 use crate::domain::{InvalidValue, Message, Metadata};
+use crate::policy::retry::RetryRule;
+use crate::store::JobProgress;
 use crate::store::trace::Trace;
 
 type BoxError = Box<dyn StdError + Send + Sync>;
@@ -17,7 +20,11 @@ pub struct Call {
     pub(crate) key: String,
     pub(crate) metadata: Metadata,
     pub(crate) attempt: u32,
+    pub(crate) progress: JobProgress,
 }
+
+/// The optional second argument of a [job](macro@crate::job), which has an example.
+pub type Job = Call;
 
 impl Call {
     /// The idempotency key for the provider, a UUID.
@@ -28,8 +35,8 @@ impl Call {
         &self.key
     }
 
-    /// The number of this attempt, from 1, as `max_attempts` counts it. A restart after a deployment or a kill has the same
-    /// number, and a requeue begins at 1 again.
+    /// The number of this attempt, from 1, as `attempts` counts it. A run after a deployment, a kill or a delay that has used no
+    /// attempt has the same number, and a requeue begins at 1 again.
     pub fn attempt(&self) -> u32 {
         self.attempt
     }
@@ -81,12 +88,20 @@ pub struct CallRegistration {
     pub function: &'static str,
     /// What happens if a request may have had its effect.
     pub on_unknown: OnUnknown,
+    /// Whether its attribute is `#[job]`. Its failures are then stored as not sent, so that nobody has to settle them.
+    pub is_job: bool,
     /// The timeout of a request.
     pub timeout: Duration,
+    /// The arguments for the retries of its requests.
+    pub retry: Option<RetryRule>,
     /// Maximum number of requests at the same time, in each instance.
     pub concurrency: usize,
     /// The microseconds between two requests of all instances; `None` without a rate limit.
     pub spacing: Option<i64>,
+    /// The order and the limits of its jobs in all instances.
+    pub queue: QueueRule,
+    /// Fills the template in `unique`.
+    pub unique: Option<OfMessage<String>>,
     /// Makes the call. Its answer is always [`Lookup::Found`].
     pub send: Request,
     /// Checks that JSON is a valid answer.
@@ -127,8 +142,8 @@ pub type RequestResult = Result<Lookup<String>, RequestError>;
 /// Why a [`Request`] has no answer.
 #[derive(Debug)]
 pub enum RequestError {
-    /// The function was not called, because the event can't be decoded.
-    NotCalled(HandlerError),
+    /// A job has failed, or the function was not called, because the event can't be decoded.
+    Plain(HandlerError),
     /// The function returned an error.
     Failed(CallError),
     /// The function returned an answer that can't be stored.
@@ -137,6 +152,6 @@ pub enum RequestError {
 
 impl From<HandlerError> for RequestError {
     fn from(error: HandlerError) -> Self {
-        Self::NotCalled(error)
+        Self::Plain(error)
     }
 }

@@ -3,10 +3,12 @@
 use std::error::Error as StdError;
 use std::time::Duration;
 
+use super::FailureKind;
+
 type BoxError = Box<dyn StdError + Send + Sync>;
 
 /// The limit of a delay, which the provider chooses.
-const MAX_DELAY: Duration = Duration::from_hours(24);
+pub(super) const MAX_DELAY: Duration = Duration::from_hours(24);
 
 /// An external call has no answer.
 ///
@@ -78,14 +80,32 @@ impl CallError {
 
     /// Delays the retry of this message by at least `delay`, as the header `Retry-After` asks. Maximum: 24 hours.
     ///
-    /// The limits of the retry policy still apply. Other messages continue, unless the call has a `rate_limit` and two
-    /// messages in a row ask for a delay at their first request. Then all wait for up to five minutes, and one of them
-    /// is tried every 10 s until a request succeeds.
+    /// After [`not_sent`](Self::not_sent), a delay uses no attempt, and only `max_age` ends the retries.
+    ///
+    /// Other messages continue, unless the call has a `rate_limit` and two messages in a row ask for a delay at their first
+    /// request. Then all wait for up to five minutes, and one of them is tried every 10 s until a request succeeds.
     #[must_use]
     pub fn retry_after(self, delay: Duration) -> Self {
         Self::Delayed {
             delay: delay.min(MAX_DELAY),
             source: Box::new(self),
+        }
+    }
+
+    /// Whether a retry can succeed, and the delay that it needs.
+    pub(crate) fn verdict(&self) -> (FailureKind, Duration) {
+        match self {
+            Self::Delayed { delay, source } => (source.verdict().0, *delay),
+            Self::Permanent(_) => (FailureKind::Permanent, Duration::ZERO),
+            Self::NotSent(_) | Self::Unknown(_) => (FailureKind::Transient, Duration::ZERO),
+        }
+    }
+
+    /// The error without what has happened to the request, which does not matter for a job.
+    pub(crate) fn into_source(self) -> BoxError {
+        match self {
+            Self::NotSent(source) | Self::Unknown(source) | Self::Permanent(source) => source,
+            Self::Delayed { source, .. } => (*source).into_source(),
         }
     }
 

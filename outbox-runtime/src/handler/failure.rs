@@ -1,6 +1,8 @@
 use std::error::Error as StdError;
 use std::fmt;
+use std::time::Duration;
 
+use super::call_error::MAX_DELAY;
 use crate::store::Error;
 
 type BoxError = Box<dyn StdError + Send + Sync>;
@@ -85,7 +87,8 @@ impl From<sqlx::Error> for Error {
 
 /// The error of a failed attempt to handle a message.
 ///
-/// Use it if a handler has no error type of its own.
+/// Use it if a handler has no error type of its own. A [job](macro@crate::job) can also return it inside of another error,
+/// such as that of `anyhow`.
 ///
 /// ```
 /// # use outbox_runtime::prelude::*;
@@ -101,6 +104,8 @@ pub struct HandlerError {
     kind: FailureKind,
     source: BoxError,
     refusal: Option<Refusal>,
+    /// If it is not zero, the message runs again after this time, without using an attempt.
+    pub(crate) delay: Duration,
 }
 
 /// Why the runtime did not call a handler.
@@ -119,22 +124,33 @@ pub(crate) enum Refusal {
 }
 
 impl HandlerError {
+    pub(crate) const fn new(kind: FailureKind, delay: Duration, source: BoxError) -> Self {
+        Self {
+            kind,
+            source,
+            refusal: None,
+            delay,
+        }
+    }
+
     /// Creates an error after which the message is retried.
     pub fn transient(source: impl Into<BoxError>) -> Self {
-        Self {
-            kind: FailureKind::Transient,
-            source: source.into(),
-            refusal: None,
-        }
+        Self::new(FailureKind::Transient, Duration::ZERO, source.into())
     }
 
     /// Creates an error for which a retry can't succeed.
     pub fn permanent(source: impl Into<BoxError>) -> Self {
-        Self {
-            kind: FailureKind::Permanent,
-            source: source.into(),
-            refusal: None,
-        }
+        Self::new(FailureKind::Permanent, Duration::ZERO, source.into())
+    }
+
+    /// Runs the message again after `delay`, without using an attempt. Maximum: 24 hours.
+    ///
+    /// `max_age` still ends the retries, by default a day after the first delay. It has no effect on a permanent error, or
+    /// with a delay of zero.
+    #[must_use]
+    pub fn retry_after(mut self, delay: Duration) -> Self {
+        self.delay = delay.min(MAX_DELAY);
+        self
     }
 
     /// Creates the error for an event that the program can't decode.

@@ -9,7 +9,11 @@
 //! | its claim lasts | 25 s, and is renewed | twice its timeout | `inbox/external_calls/claims.rs` |
 //! | retries after an unknown result | slow down, because each repeats the effect | follow the backoff | `inbox/parking/decision.rs` |
 //! | a dead letter with an unknown result | can have a final failure | must be settled | `inbox/parking/failure_event.rs` |
+//! | a handler that fails after the answer | can have a final failure | leaves a dead letter | the same |
 //! | after a discard, the call | is deleted | stays unsettled | `inbox/external_calls/health.rs` |
+//!
+//! `#[job]` declares a call with `repeat` whose failures are stored as not sent, so that they need no operator
+//! (`inbox/external_calls/request.rs`).
 //!
 //! A handler that has set a long timeout runs after the other handlers of its event
 //! (`inbox/pipeline/dispatch/order.rs`).

@@ -11,6 +11,7 @@ use crate::domain::{
     Content, DecodeError, EventDecoder, KeyScope, Message, Tenants, has_no_values,
 };
 use crate::error::error_text::Reason;
+use crate::policy::retry::RetryRule;
 use crate::store::trace::Trace;
 use crate::store::{Backend, ConsumerList};
 use crate::unit_of_work::UnitOfWork;
@@ -55,7 +56,7 @@ pub struct HandlerRegistration {
     /// Returns the states that the handler needs.
     pub states: fn() -> Vec<StateRequirement>,
     /// A [`HandlerEntry`] for each database that the handler supports. Also its batch entries, the check of its
-    /// messages, and its failure event.
+    /// messages, its failure event, and its [`RetryRule`].
     pub entries: &'static [&'static (dyn Any + Send + Sync)],
     /// The path of the function.
     pub function: &'static str,
@@ -159,6 +160,19 @@ impl HandlerRegistration {
 
     pub(crate) fn saga_key(&self) -> Option<&'static SagaKey> {
         self.entries.iter().find_map(|entry| entry.downcast_ref())
+    }
+
+    /// The arguments for retries. Until its call is answered, those of the call come first.
+    pub(crate) fn retry_rule(&self, needs_answer: bool) -> Option<RetryRule> {
+        let of_call = self
+            .after
+            .filter(|_| needs_answer)
+            .and_then(|call| call.retry);
+        of_call.or_else(|| {
+            self.entries
+                .iter()
+                .find_map(|entry| entry.downcast_ref().copied())
+        })
     }
 
     /// Whether its message needs nothing but its key in the inbox, after its external call.

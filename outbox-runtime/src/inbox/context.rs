@@ -21,9 +21,10 @@ use crate::handler::States;
 use crate::health::HealthHandle;
 use crate::lock::lock;
 use crate::policy::backlog::{EventCounts, Workloads};
+use crate::policy::retry::RetryPolicy;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::service::Service;
-use crate::store::Driver;
+use crate::store::{Driver, TakenMessage};
 
 pub(super) struct Context {
     pub(super) service: Service,
@@ -46,6 +47,21 @@ pub(super) struct Context {
 }
 
 impl Context {
+    /// The consumer's policy, with the arguments of the handler or of its call. A delivered message that has failed is not
+    /// `taken`, and needs no answer.
+    pub(super) fn retry_policy(
+        &self,
+        consumer: &str,
+        metadata: &Metadata,
+        taken: Option<&TakenMessage>,
+    ) -> RetryPolicy {
+        let needs_answer = taken.is_some_and(|taken| taken.answer.is_none());
+        let handler = self.handlers.find(consumer, metadata);
+        let rule = handler.and_then(|one| one.registration.retry_rule(needs_answer));
+        let policy = self.options.policy(consumer);
+        rule.map_or(policy, |rule| policy.with_rule(rule))
+    }
+
     /// Whether a handler gets its messages in batches.
     pub(super) fn has_batches(&self, handler: Handler) -> bool {
         #[cfg(feature = "fault-points")]

@@ -257,6 +257,8 @@ impl Engine {
     }
 
     /// Waits until all received messages are finished, and cancels them at the shutdown deadline.
+    ///
+    /// A deployment is expected to interrupt jobs, so it is no error if nothing else is cancelled.
     async fn finish_tasks(&self) -> Result<(), ConsumerError> {
         let deadline = self.context.options.shutdown_deadline;
         let (start, crashes) = (Instant::now(), &self.attempts.admission.crashes);
@@ -268,14 +270,20 @@ impl Engine {
             return Ok(());
         }
         let unfinished = self.tasks.len().max(self.pipeline.open_lanes());
+        // Each job has one ticket, and an open lane until it is parked.
+        let (jobs, tickets) = (self.claims.jobs.len(), &self.attempts.admission.tickets);
+        let are_jobs = jobs > 0 && tickets.len().max(self.pipeline.open_lanes()) <= jobs;
         self.tasks.cancel();
         let cancelled = async {
             self.tasks.finish().await;
             self.claims.wait_until_dropped().await;
             crashes.end_cancelled_attempts().await;
         };
-        let _ = timeout(CANCEL_TIMEOUT, cancelled).await;
+        let have_ended = timeout(CANCEL_TIMEOUT, cancelled).await.is_ok();
         self.claims.release_cancelled().await;
+        if are_jobs && have_ended {
+            return Ok(());
+        }
         Err(ConsumerError::Deadline {
             deadline,
             unfinished,

@@ -66,17 +66,22 @@ impl Failure {
     /// The handler or its idempotency key returned an error.
     pub(super) fn of_handler(error: &HandlerError) -> Self {
         let source = error.get_ref();
+        let is_postponed = !error.delay.is_zero() && error.failure_kind() == FailureKind::Transient;
         let cause = match error.refusal() {
             Some(Refusal::Undecodable) => FailureCode::Undecodable,
             Some(Refusal::UndecodableAnswer) => FailureCode::UndecodableAnswer,
             Some(Refusal::UnreadableSaga) => FailureCode::UnreadableSaga,
             Some(Refusal::TooEarly) => FailureCode::Early,
             Some(Refusal::TooLate) => FailureCode::Ended,
+            None if is_postponed => FailureCode::Postponed,
             None if is_version_conflict(source) => FailureCode::Conflict,
             None if is_serialization_failure(source) => FailureCode::Runtime,
             None => FailureCode::Handler,
         };
-        Self::new(error.failure_kind(), cause, source)
+        Self {
+            min_delay: error.delay,
+            ..Self::new(error.failure_kind(), cause, source)
+        }
     }
 
     pub(super) fn of_commit(error: Error) -> Self {

@@ -62,7 +62,7 @@ pub struct ConsumerOptions {
     pub(super) prefetch_bytes: usize,
     pub(super) backoff: Backoff,
     retry: RetryPolicy,
-    pub(super) retry_of: BTreeMap<String, RetryPolicy>,
+    pub(crate) retry_of: BTreeMap<String, RetryPolicy>,
     pub(super) poll_interval: Duration,
     pub(super) max_timeout_delay: Duration,
     /// Whether the broker confirms an event only after it is handled or parked, so that it has no backlog.
@@ -205,7 +205,8 @@ impl ConsumerOptions {
 
     /// The retry policy of one consumer. Default: the policy of [`retry`](Self::retry).
     ///
-    /// The start logs a warning if no program of the service has this consumer.
+    /// An app with consumers does not start if this one is neither linked into the program nor registered by another program
+    /// of the service.
     #[must_use]
     pub fn retry_of(mut self, consumer: impl Into<String>, policy: RetryPolicy) -> Self {
         self.retry_of.insert(consumer.into(), policy);

@@ -8,7 +8,7 @@ use futures_util::future::BoxFuture;
 use tokio::sync::{Notify, OnceCell};
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
-use tracing::{info, warn};
+use tracing::info;
 
 use super::context::Context;
 use super::counters::{ConsumerCounts, Counters};
@@ -143,9 +143,6 @@ impl ConsumerPart {
     fn context(&self, handlers: Handlers, list: &ConsumerList, stop: CancellationToken) -> Context {
         let service = self.typed.untyped();
         let mut options = self.options.clone().with_stored_names(&handlers.names);
-        for name in options.retry_of.keys().filter(|name| !list.knows(name)) {
-            warn!("`retry_of` has no effect for `{name}`; use the `consumer` of a handler");
-        }
         // Other brokers have a prefetch of their own, which the running requests would fill.
         if self.source.reads_outbox() && !options.is_prefetch_set {
             let needed = handlers

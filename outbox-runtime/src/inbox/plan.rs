@@ -42,7 +42,11 @@ pub(super) enum CallStep {
     /// The handler needs no call.
     None,
     /// The request is still to be made.
-    Needed { has_rate_limit: bool, slot: Slot },
+    Needed {
+        /// What its claim must check in a transaction: a queue, or a rate limit.
+        limit: Option<ParkReason>,
+        slot: Slot,
+    },
     /// The first request has its answer, which is about to be stored.
     Storing { is_handler_empty: bool },
     /// The answer is stored.
@@ -125,10 +129,7 @@ const fn needs_care(facts: &Facts) -> Option<&'static str> {
 pub(super) const fn plan(facts: &Facts) -> Way {
     match facts.call {
         _ if facts.is_near_delivery_limit => Way::Park(ParkReason::DeliveryLimit),
-        CallStep::Needed {
-            has_rate_limit,
-            slot,
-        } => plan_call(facts, has_rate_limit, slot),
+        CallStep::Needed { limit, slot } => plan_call(facts, limit, slot),
         CallStep::None if facts.has_backlog && !facts.is_parked => Way::Park(ParkReason::Backlog),
         _ if needs_care(facts).is_some() => Way::Alone,
         CallStep::None if facts.can_join_batch => Way::Batch,
@@ -142,9 +143,8 @@ pub(super) const fn plan(facts: &Facts) -> Way {
     }
 }
 
-const fn plan_call(facts: &Facts, has_rate_limit: bool, slot: Slot) -> Way {
-    // The queue of a rate limit needs a transaction.
-    let fits_statement = facts.has_call_statement && !has_rate_limit;
+const fn plan_call(facts: &Facts, limit: Option<ParkReason>, slot: Slot) -> Way {
+    let fits_statement = facts.has_call_statement && limit.is_none();
     if facts.is_parked {
         // Its prechecks have run, and its request is the same either way. So a crash watch changes nothing here.
         let shares_statement = fits_statement && !facts.has_failed;
@@ -152,6 +152,7 @@ const fn plan_call(facts: &Facts, has_rate_limit: bool, slot: Slot) -> Way {
     }
     let label = match (slot, needs_care(facts)) {
         _ if !facts.has_call_statement => "parked_database",
+        _ if matches!(limit, Some(ParkReason::Queue)) => "parked_queue",
         _ if !fits_statement => "parked_rate_limit",
         _ if facts.needs_precheck => "parked_precheck",
         (_, Some(label)) => label,
@@ -173,9 +174,9 @@ const fn plan_call(facts: &Facts, has_rate_limit: bool, slot: Slot) -> Way {
         ) => "parked_no_room",
         (Slot::Admitted { .. }, _) => return Way::DirectCall,
     };
-    let reason = match has_rate_limit {
-        true => ParkReason::RateLimit,
-        false => ParkReason::NeedsCall,
+    let reason = match limit {
+        Some(reason) => reason,
+        None => ParkReason::NeedsCall,
     };
     Way::ParkForCall { reason, label }
 }

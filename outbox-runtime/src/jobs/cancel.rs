@@ -13,9 +13,11 @@ use std::time::Duration;
 
 use serde::Serialize;
 
+use super::search::Found;
 use super::status::{StoredJob, read_jobs};
 use super::{JobHandle, JobState};
 use crate::handler::{CallRegistration, HandlerRegistration};
+use crate::service::Service;
 use crate::store::{Backend, CallState, Cause, Error, JobKey, Session, SqlResult, Store, classify};
 use crate::unit_of_work::UnitOfWork;
 
@@ -96,6 +98,28 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     }
 }
 
+/// Cancels active jobs of one function in one transaction. Returns `false` if it has cancelled none, because one of them
+/// needs [`UnitOfWork::cancel_job`].
+pub(super) async fn cancel_together(service: &Service, jobs: &[Found]) -> Result<bool, Error> {
+    let store: &Store = &service.store;
+    let mut transaction = service.begin_with_lock_timeout().await?;
+    let connection = transaction.connection();
+    let mut checked = None;
+    for Found { handle, stored, .. } in jobs {
+        let call = check_handlers(handle)?;
+        if checked.replace(&handle.consumer) != Some(&handle.consumer) {
+            check_instances(store, connection, handle, call, stored).await?;
+        }
+        if !matches!(
+            write(store, connection, handle, call, stored).await,
+            Ok(Some(_))
+        ) {
+            return transaction.rollback().await.map(|()| false);
+        }
+    }
+    transaction.commit().await.map(|()| true)
+}
+
 impl StoredJob {
     const fn has_ended(&self) -> bool {
         self.row.has_begun.is_some() || self.row.has_key || self.row.is_discarded
@@ -125,11 +149,23 @@ async fn check_stored(
         Some(stored) if stored.condition.state() != JobState::Unknown => stored,
         _ => return Err(refused(job, UNKNOWN)),
     };
+    check_instances(store, connection, job, call, &stored)
+        .await
+        .map(|()| stored)
+}
+
+async fn check_instances(
+    store: &Store,
+    connection: &mut dyn Session,
+    job: &JobHandle,
+    call: Option<&CallRegistration>,
+    stored: &StoredJob,
+) -> Result<(), Error> {
     let call = call.map_or("", |call| call.name);
     let other = store.differing_instance(connection, stored.key(job), call);
     match other.await.map_err(Error::database(CANCELLING))? {
         Some(process) => Err(refused(job, &format!("the instance {process:?} {DIFFERS}"))),
-        None => Ok(stored),
+        None => Ok(()),
     }
 }
 
@@ -177,7 +213,8 @@ async fn write(
         };
         // The next event of its aggregate waits until the worker has stopped the request, or its claim has ended.
         wakes = row.state != CallState::Running;
-        (row.state, row.lease) = (CallState::Settled, Duration::ZERO);
+        // A running request keeps its lease, and so its place in a queue.
+        row.state = CallState::Settled;
         store.update_call(connection, &row, Some("null")).await?;
     }
     let finished = store.finish_cancellation(connection, key, has_begun, wakes);

@@ -3,6 +3,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize};
 
+use crate::domain::Message;
 use crate::inbox::{awaited, linked_handlers};
 use crate::store::{AwaitedMessage, Backend, Error, JobEvent};
 use crate::unit_of_work::{EventStatementBuilder, Outbox, Stage, UnitOfWork};
@@ -15,7 +16,7 @@ use crate::unit_of_work::{EventStatementBuilder, Outbox, Stage, UnitOfWork};
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JobHandle {
     #[serde(deserialize_with = "without_nul")]
-    pub(super) consumer: String,
+    pub(crate) consumer: String,
     #[serde(deserialize_with = "without_nul")]
     pub(super) event: String,
     #[serde(flatten)]
@@ -60,7 +61,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// # Errors
     /// [`Error::InvalidArgument`] if the program links no handler of `consumer`, or no such event was just raised.
     pub fn job_for(&mut self, consumer: &str) -> Result<JobHandle, Error> {
-        last_job(&self.outbox().clone(), Some(&mut self.stage), consumer)
+        Ok(last_job(&self.outbox().clone(), Some(&mut self.stage), consumer)?.0)
     }
 }
 
@@ -71,26 +72,28 @@ impl<DB: Backend> EventStatementBuilder<'_, DB> {
     /// # Errors
     /// Those of [`UnitOfWork::job_for`]. If an event could not be added, [`build`](Self::build) returns the cause.
     pub fn job_for(&mut self, consumer: &str) -> Result<JobHandle, Error> {
-        last_job(self.outbox, self.stage.as_mut().ok(), consumer)
+        Ok(last_job(self.outbox, self.stage.as_mut().ok(), consumer)?.0)
     }
 }
 
-fn last_job<DB: Backend>(
+/// The job that was just staged, and its message.
+pub(super) fn last_job<DB: Backend>(
     outbox: &Outbox<DB>,
     stage: Option<&mut Stage<DB>>,
     consumer: &str,
-) -> Result<JobHandle, Error> {
+) -> Result<(JobHandle, Message), Error> {
     let handlers = linked_handlers(outbox, consumer)?;
     let job = stage.and_then(|stage| {
-        let with_metadata = |event| Some((awaited(&handlers, &event)?, event.metadata));
-        let (message, metadata) = stage.last_events().find_map(with_metadata)?;
-        Some(JobHandle {
+        let with_event = |event| Some((awaited(&handlers, &event)?, event));
+        let (message, event) = stage.last_events().find_map(with_event)?;
+        let handle = JobHandle {
             event_key: stage.key_for_job(message.id)?,
             message,
             consumer: consumer.to_owned(),
-            event: metadata.event_type,
-            process: metadata.correlation_id,
-        })
+            event: event.metadata.event_type.clone(),
+            process: event.metadata.correlation_id.clone(),
+        };
+        Some((handle, event))
     });
     job.ok_or_else(|| {
         Error::InvalidArgument(format!(

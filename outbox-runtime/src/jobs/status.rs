@@ -10,12 +10,12 @@ use crate::inbox::resolve_names;
 use crate::store::{Backend, Error, JobCondition, JobRow, ParkReason, Session, Store};
 use crate::unit_of_work::Outbox;
 
-const READING: &str = "reading the states of jobs";
+pub(super) const READING: &str = "reading the states of jobs";
 /// MySQL limits the size of a statement, and the number of its placeholders to 65,535.
-const JOBS_PER_READ: usize = 10_000;
+pub(super) const JOBS_PER_READ: usize = 10_000;
 
 /// Where a job is. `Display` and serde use its name in lower case.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum JobState {
@@ -36,6 +36,16 @@ pub enum JobState {
     /// Retention has removed what was known, which takes 30 days by default. A job also has this state if its scheduled
     /// event was replaced or removed, if its transaction is not committed, or if its consumer is not one of this service.
     Unknown,
+}
+
+impl JobState {
+    /// The states of a job that has not ended.
+    pub const ACTIVE: &[Self] = &[
+        Self::Scheduled,
+        Self::Waiting,
+        Self::Running,
+        Self::Retrying,
+    ];
 }
 
 impl fmt::Display for JobState {
@@ -109,14 +119,19 @@ impl<DB: Backend> Outbox<DB> {
             let read = read_jobs(&self.inner.store, &mut *connection, jobs);
             stored.extend(self.inner.unless_lost(READING, read).await?);
         }
-        let status = |job: StoredJob| JobStatus {
-            state: job.condition.state(),
-            condition: job.condition,
-            attempts: u32::try_from(job.row.attempts).unwrap_or(u32::MAX),
-            last_error: job.row.last_error,
-            park_reason: job.row.park_reason,
-        };
-        Ok(stored.into_iter().map(status).collect())
+        Ok(stored.into_iter().map(StoredJob::into_status).collect())
+    }
+}
+
+impl StoredJob {
+    pub(super) fn into_status(self) -> JobStatus {
+        JobStatus {
+            state: self.condition.state(),
+            condition: self.condition,
+            attempts: u32::try_from(self.row.attempts).unwrap_or(u32::MAX),
+            last_error: self.row.last_error,
+            park_reason: self.row.park_reason,
+        }
     }
 }
 

@@ -21,6 +21,7 @@ pub mod operations;
 mod pause;
 mod purge;
 pub mod republish;
+mod requeue_job;
 pub(crate) mod sagas;
 pub mod schedules;
 #[cfg(feature = "sequences")]

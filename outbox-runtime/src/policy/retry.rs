@@ -7,6 +7,21 @@ use crate::policy::backoff::Backoff;
 /// The default of [`RetryPolicy::max_age`].
 const MAX_AGE: Duration = Duration::from_hours(24);
 
+/// The delays of a [`RetryRule`] stop growing here.
+const MAX_RULE_DELAY: Duration = Duration::from_hours(1);
+
+/// The arguments of an attribute that replace parts of the consumer's policy. Not public API.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy)]
+pub struct RetryRule {
+    /// The argument `attempts`.
+    pub attempts: Option<u32>,
+    /// The minimum delay of the first retry.
+    pub backoff: Option<Duration>,
+    /// The argument `max_age`.
+    pub max_age: Option<Duration>,
+}
+
 /// What happens to the later messages of an aggregate when one of its messages is dead.
 ///
 /// [`RetryPolicy`] has an example.
@@ -26,6 +41,8 @@ pub enum OnDead {
 /// maximum number of attempts or the maximum age is reached. A dead message stays in the database
 /// and waits for an operator.
 ///
+/// The arguments `attempts`, `backoff` and `max_age` of an attribute replace those parts of the policy.
+///
 /// ```
 /// use std::time::Duration;
 /// use outbox_runtime::backoff::Backoff;
@@ -44,6 +61,8 @@ pub struct RetryPolicy {
     max_age: Option<Duration>,
     permanent_attempts: u32,
     backoff: Option<Backoff>,
+    /// Whether the jitter adds to the delays of the backoff. Otherwise, a few attempts can be over at once.
+    has_long_delays: bool,
     on_dead: OnDead,
 }
 
@@ -56,6 +75,7 @@ impl RetryPolicy {
             max_age: Some(MAX_AGE),
             permanent_attempts: 1,
             backoff: None,
+            has_long_delays: false,
             on_dead: OnDead::Wait,
         }
     }
@@ -116,6 +136,18 @@ impl RetryPolicy {
         self
     }
 
+    /// Applies the arguments of an attribute.
+    pub(crate) fn with_rule(self, rule: RetryRule) -> Self {
+        let backoff = |first: Duration| Backoff::new(first, first.max(MAX_RULE_DELAY));
+        Self {
+            max_attempts: rule.attempts.or(self.max_attempts),
+            max_age: rule.max_age.or(self.max_age),
+            backoff: rule.backoff.map(backoff).or(self.backoff),
+            has_long_delays: rule.backoff.is_some(),
+            ..self
+        }
+    }
+
     /// Removes the maximum number of attempts.
     pub(crate) const fn without_max_attempts(mut self) -> Self {
         self.max_attempts = None;
@@ -141,7 +173,11 @@ impl RetryPolicy {
         if out_of_attempts || self.max_age.is_some_and(|max| age >= max) {
             return None;
         }
-        Some(self.backoff.unwrap_or(default_backoff).delay(attempt))
+        let backoff = self.backoff.unwrap_or(default_backoff);
+        Some(match self.has_long_delays {
+            true => backoff.long_delay(attempt),
+            false => backoff.delay(attempt),
+        })
     }
 
     /// What the default backoff adds if each retry may repeat an effect: a quarter of `age`, up to the maximum age.
@@ -189,6 +225,21 @@ mod tests {
         assert!(!is_dead(patient, true, 2, 0));
         assert!(is_dead(patient, true, 3, 0));
         assert!(is_dead(patient.max_attempts(2), true, 2, 0));
+    }
+
+    #[test]
+    fn the_delays_of_an_attribute_are_never_shorter_than_its_backoff() {
+        let rule = RetryRule {
+            attempts: Some(20),
+            backoff: Some(Duration::from_secs(15)),
+            max_age: None,
+        };
+        let policy = RetryPolicy::new().max_attempts(1).with_rule(rule);
+        for (attempt, least) in [(1, 15), (2, 30), (19, 3_600)].repeat(100) {
+            let delay = policy.retry_after(false, attempt, Duration::ZERO, BACKOFF);
+            assert!((least..=2 * least).contains(&delay.unwrap().as_secs()));
+        }
+        assert!(is_dead(policy, false, 20, 0) && is_dead(policy, false, 1, 86_400));
     }
 
     #[test]

@@ -5,6 +5,7 @@ use async_trait::async_trait;
 use futures_util::future::BoxFuture;
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
+use uuid::Uuid;
 
 use super::ages::Ages;
 use super::keys::KeyPass;
@@ -159,9 +160,13 @@ impl CleanerPart {
         let mut refusal = None;
         let pass = self.retention.pass;
         let retention = self.current().await?;
+        if !self.close_jobs(&retention, leased).await? {
+            return Ok(None);
+        }
         for (mut request, rule) in self.first_steps(&retention).await? {
             let table = request.table;
             let mut next_check = Instant::now();
+            let mut has_removed = false;
             let mut keys = match rule {
                 Some(rule) => Some(KeyPass::begin(&self.service, rule, &request).await?),
                 None => None,
@@ -183,6 +188,7 @@ impl CleanerPart {
                 let start = Instant::now();
                 let result = self.remove_finished(&request, keys.as_mut()).await?;
                 removed.add(table, result.removed);
+                has_removed |= result.removed > 0;
                 progress(result.removed);
                 let metrics = self.service.metrics();
                 metrics.add(&REMOVED, &[("table", table.name())], result.removed);
@@ -209,6 +215,10 @@ impl CleanerPart {
             if let Some(keys) = keys.filter(|_| removed.inbox > 0) {
                 keys.finish(&request).await;
             }
+            if table == RetentionTable::Calls && has_removed {
+                // The role may lack the privilege. Such rows count for no limit.
+                let _ = store_write!(self.service, "removing places", remove_old_places());
+            }
             if table == RetentionTable::Discarded && removed.discarded > 0 {
                 // The role may lack the privilege. Nothing reads these rows.
                 let _ = store_write!(self.service, "removing failures", remove_failures());
@@ -218,6 +228,30 @@ impl CleanerPart {
             self.remove_contents(keep.age, leased).await?;
         }
         refusal.map_or(Ok(Some(removed)), Err)
+    }
+
+    /// Stores the outcomes of enqueued jobs before their keys are removed, and removes the jobs as their calls. Returns `false`
+    /// if an older instance is responsible.
+    async fn close_jobs(&self, retention: &Retention, leased: bool) -> Result<bool, Error> {
+        let calls = retention
+            .tables()
+            .find(|one| one.0 == RetentionTable::Calls);
+        let age = calls.map(|(_, keep)| keep.age);
+        let mut after = Uuid::nil();
+        loop {
+            if leased && self.lease.renew(&self.health).await?.1.older > 0 {
+                return Ok(false);
+            }
+            let task = self.health.track_task("a step of retention");
+            after = match self.service.close_jobs(after, age).await {
+                Ok(Some(after)) => after,
+                // The role of a cleaner can be limited to other tables.
+                Err(error) if !error.lacks_privilege() => return Err(error),
+                _ => return Ok(true),
+            };
+            drop(task);
+            sleep(self.retention.pass.pause).await;
+        }
     }
 
     /// Removes the payloads and errors of the discarded messages whose events are older than `age`.

@@ -7,7 +7,7 @@ use tokio::time::{Instant, sleep, timeout};
 use super::broker::TestBroker;
 use super::error::TestError;
 use super::explore::Run;
-use super::progress::{AttemptsBefore, Progress};
+use super::progress::{AttemptsBefore, Postponements, Progress};
 use crate::app::{App, RunningApp};
 use crate::clock::Clock;
 use crate::domain::{DecodeError, Envelope, EventSet, Message, Metadata, Tenants};
@@ -161,8 +161,8 @@ impl<DB: Backend> TestApp<DB> {
     /// Messages whose handler has failed are retried without a delay.
     ///
     /// # Errors
-    /// [`TestError`] with the last error of each handler, if a message is dead or keeps failing while nothing else is
-    /// in progress. After a minute, [`TestError`] with what is left.
+    /// [`TestError`] with the last error of each handler, if a message is dead, or keeps failing or asking for a delay while
+    /// nothing else is in progress. After a minute, [`TestError`] with what is left.
     pub async fn handle_all(&self) -> Result<(), TestError> {
         match &self.broker.run {
             Some(run) => self.handle_all_in(run).await,
@@ -173,6 +173,7 @@ impl<DB: Backend> TestApp<DB> {
     pub(super) async fn handle_rest(&self) -> Result<(), TestError> {
         let deadline = Instant::now() + TIME_LIMIT;
         let mut before = AttemptsBefore::new();
+        let mut postponed = Postponements::new();
         let sagas = Vec::from_iter(SagaRegistration::all().map(|saga| saga.name));
         loop {
             self.wake();
@@ -189,8 +190,9 @@ impl<DB: Backend> TestApp<DB> {
             }
             if !progress.has_only_parked() {
                 before.clear();
-            } else if progress.is_stuck(&mut before) {
-                // The reactions to a failure event come after its dead letter.
+                postponed.clear();
+            } else if progress.is_stuck(&mut before) || progress.keeps_waiting(&mut postponed) {
+                // Other messages can still run beside a dead letter.
                 let has_untried = progress
                     .has_untried(&self.outbox.inner, &AttemptsBefore::new())
                     .await;

@@ -1,13 +1,15 @@
 use std::collections::{BTreeMap, HashSet};
 use std::fmt::Write;
 
+use time::OffsetDateTime;
+
 use super::broker::EventId;
 use super::error::TestError;
 use crate::handler::HandlerRegistration;
 use crate::operator::dead_letters::{ParkedId, ParkedMessage, ParkedState};
 use crate::saga::definition::SagaRegistration;
 use crate::service::{Service, store_read};
-use crate::store::{Error, PendingEvent, millis_of_time};
+use crate::store::{Error, FailureCode, JobCondition, PendingEvent, millis_of_time};
 
 /// Maximum number of events and of parked messages to query.
 const MAX_QUERIED: u32 = 1_000;
@@ -15,6 +17,8 @@ const MAX_QUERIED: u32 = 1_000;
 const MAX_SHOWN: usize = 10;
 /// The number of further failures of a message after which its retries are given up, if nothing else is in progress.
 pub(super) const RETRIES: u32 = 3;
+/// The number of times to which a message can be postponed. The test kit adds one whenever it makes the message due.
+const POSTPONEMENTS: usize = 20;
 
 /// The work that is left.
 pub(super) struct Progress {
@@ -29,6 +33,9 @@ pub(super) struct Progress {
 
 /// The attempts of the first message of each lane, when the last other work had ended.
 pub(super) type AttemptsBefore = BTreeMap<ParkedId, u32>;
+
+/// The times to which each message was postponed.
+pub(super) type Postponements = BTreeMap<ParkedId, HashSet<Option<OffsetDateTime>>>;
 
 impl Progress {
     /// Queries what is left. `finished` are the events that were finished before the call.
@@ -124,7 +131,22 @@ impl Progress {
         }
         first().any(|parked| {
             let before = before.get(&parked.id).copied().unwrap_or_default();
-            parked.state == ParkedState::Dead || parked.attempts >= before.saturating_add(RETRIES)
+            let is_postponed = parked.code == Some(FailureCode::Postponed);
+            let failures = parked.attempts.saturating_sub(is_postponed.into());
+            parked.state == ParkedState::Dead || failures >= before.saturating_add(RETRIES)
+        })
+    }
+
+    /// Whether a message keeps asking for a delay, which its attempts don't show.
+    pub(super) fn keeps_waiting(&self, seen: &mut Postponements) -> bool {
+        let mut postponed = self.parked.iter().filter(|parked| {
+            parked.code == Some(FailureCode::Postponed)
+                && parked.condition == JobCondition::Retrying
+        });
+        postponed.any(|parked| {
+            let times = seen.entry(parked.id).or_default();
+            times.insert(parked.next_attempt_at);
+            times.len() > POSTPONEMENTS
         })
     }
 

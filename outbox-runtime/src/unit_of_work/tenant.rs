@@ -129,7 +129,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
 
 impl<DB: Backend> Outbox<DB> {
     /// Checks the context of a request, and adds the default tenant.
-    pub(super) fn complete(&self, mut context: MessageContext) -> Result<MessageContext, Error> {
+    pub(crate) fn complete(&self, mut context: MessageContext) -> Result<MessageContext, Error> {
         context.check()?;
         if let Some(tenants) = self.inner.tenants {
             tenants.complete(&mut context)?;

@@ -387,10 +387,12 @@ where
         .unwrap();
     place(&fixture, 0..1).await;
     eventually!(gate.reached.load(Ordering::SeqCst) != 0);
-    let Err(AppError::Deadline { unfinished, .. }) = running.shutdown().await else {
-        panic!("it came to rest");
-    };
-    assert!(unfinished.contains("1 message(s)"), "{unfinished}");
+    let error = running.shutdown().await.unwrap_err();
+    assert!(matches!(error, AppError::Deadline { .. }), "{error}");
+    assert_eq!(
+        error.to_string(),
+        "shutdown timed out after 750ms: 1 message(s) were cancelled and will be redelivered"
+    );
     assert_eq!(fixture.number("SELECT billed FROM orders").await, 0);
 
     let running = app(&fixture)

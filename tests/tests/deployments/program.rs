@@ -122,14 +122,7 @@ async fn pay_back(_: &Refunded, _: &Call) -> Result<(), CallError> {
     Ok(())
 }
 
-#[domain_event(version = 1)]
-struct Failed {}
-
-fn failed(_: Envelope<Placed>) -> Failed {
-    Failed {}
-}
-
-#[idempotent_handler(key = "{message_id}", failure_event = failed)]
+#[idempotent_handler(key = "{message_id}")]
 async fn orders<DB: Backend>(
     event: Envelope<Placed>,
     uow: &mut UnitOfWork<'_, DB>,

@@ -10,6 +10,10 @@
 #![cfg_attr(not(feature = "all-tests"), allow(unused))]
 
 #[cfg(feature = "all-tests")]
+mod counted;
+#[cfg(feature = "all-tests")]
+mod declared;
+#[cfg(feature = "all-tests")]
 mod deployments;
 #[cfg(feature = "all-tests")]
 mod direct;
@@ -25,6 +29,8 @@ mod long;
 mod operators;
 #[cfg(feature = "all-tests")]
 mod order;
+#[cfg(feature = "all-tests")]
+mod queues;
 #[cfg(feature = "all-tests")]
 mod rates;
 #[cfg(feature = "all-tests")]

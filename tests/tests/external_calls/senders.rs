@@ -56,7 +56,8 @@ async fn mail(_: &Submitted, call: &Call, provider: State<Provider>) -> Result<(
     provider.charge(call.key(), true).await.map(drop)
 }
 
-#[idempotent_handler(consumer = "sender", key = "{event.order}", after = charge, failure_event = not_booked)]
+#[idempotent_handler(consumer = "sender", key = "{event.order}", after = charge)]
+#[idempotent_handler(consumer = "sender.final", key = "{event.order}", after = charge, final_failure = not_booked)]
 #[idempotent_handler(consumer = "sender.shared", key = "{event.order}", after = charge, shared_key)]
 async fn book<DB: Backend>(
     event: Envelope<Submitted>,
@@ -95,7 +96,7 @@ async fn another_event_gets_no_answer_and_makes_its_own_call_after_a_requeue<DB:
     fixture: Fixture<DB>,
 ) {
     let provider = Provider::default();
-    let app = start(&fixture, &["sender"], &provider).await;
+    let app = start(&fixture, &["sender.final"], &provider).await;
     let gate = provider.gate.write().await;
     submit(&app, 100).await;
     eventually!(provider.counts() == (1, 1));

@@ -1,7 +1,7 @@
 //! A message that has failed without an effect raises its handler's failure event.
 
 use outbox_runtime::Tenants;
-use outbox_runtime::dead_letters::{Note, ParkedFilter};
+use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 use outbox_runtime::testing::{TestApp, envelope};
@@ -13,16 +13,16 @@ use self::Fault::*;
 
 on_each_database!(
     #[ci(all)]
-    each_death_raises_one_event_that_passes_the_dead_letter,
+    each_final_failure_raises_one_event_with_its_cause,
     #[ci(all)]
     a_business_key_makes_the_event_unique,
-    only_a_call_without_an_effect_has_failed,
     a_loop_ends,
-    a_saga_compensates_and_no_compensation_overtakes_its_dead_request,
+    a_saga_compensates_a_request_that_has_failed,
     handle_all_makes_the_other_calls_before_it_reports_a_dead_letter,
 );
 
 const DEAD: &str = "SELECT count(*) FROM outbox_parked WHERE state = 'dead'";
+const FINISHED: &str = "SELECT count(*) FROM outbox_parked WHERE state = 'discarded'";
 const RAISED: &str = "SELECT count(*) FROM outbox_message WHERE event_type = 'JobFailed'";
 
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
@@ -31,8 +31,6 @@ enum Fault {
     Permanent,
     Transient,
     Panic,
-    Unknown,
-    AfterAnswer,
     InFunction,
 }
 
@@ -79,13 +77,13 @@ macro_rules! handlers {
 }
 
 handlers! {
-    single(failure_event = failed);
-    group(failure_event = failed, grouped);
-    keyed(failure_event = abandoned);
-    called(failure_event = failed, after = request);
+    single(final_failure = failed);
+    group(final_failure = failed, grouped);
+    keyed(final_failure = abandoned);
+    called(after = request);
 }
 
-#[idempotent_handler(key = "{message_id}", failure_event = failed)]
+#[idempotent_handler(key = "{message_id}", final_failure = failed)]
 async fn slice<DB: Backend>(
     jobs: &[Envelope<Job>],
     _: &mut UnitOfWork<'_, DB>,
@@ -98,7 +96,6 @@ async fn request(job: &Job, _: &Call) -> Result<(), CallError> {
     match job.fault {
         Permanent => Err(CallError::permanent("status 422")),
         Transient => Err(CallError::not_sent("status 429")),
-        Unknown => Err(CallError::unknown("status 500")),
         _ => Ok(()),
     }
 }
@@ -140,7 +137,7 @@ async fn start<DB: TestDatabase>(
     TestApp::start(app).await.unwrap()
 }
 
-async fn each_death_raises_one_event_that_passes_the_dead_letter<DB: TestDatabase>(
+async fn each_final_failure_raises_one_event_with_its_cause<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     let app = start(
@@ -149,10 +146,10 @@ async fn each_death_raises_one_event_that_passes_the_dead_letter<DB: TestDatabas
         &[Nothing, Permanent, Transient, Panic],
     )
     .await;
-    fixture.wait_for(DEAD, 9).await;
+    fixture.wait_for(FINISHED, 9).await;
     assert_eq!(fixture.number(RAISED).await, 9);
     fixture
-        .wait_for("SELECT count(*) FROM inbox_message", 3 + 9)
+        .wait_for("SELECT count(*) FROM inbox_message", 3 + 9 + 9)
         .await;
     eventually!(app.published::<JobFailed>().unwrap().len() == 9);
     let jobs = app.published::<Job>().unwrap();
@@ -176,43 +173,14 @@ async fn each_death_raises_one_event_that_passes_the_dead_letter<DB: TestDatabas
     for job in &jobs {
         app.deliver(job).await.unwrap();
     }
-    assert_eq!(
-        fixture
-            .requeue(ParkedFilter::new().consumer("single"))
-            .await,
-        3
-    );
-    fixture.wait_for(DEAD, 9).await;
-    assert_eq!(fixture.number(RAISED).await, 12);
+    app.handle_all().await.unwrap();
+    assert_eq!(fixture.number(RAISED).await, 9);
 }
 
 async fn a_business_key_makes_the_event_unique<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let _app = start(&fixture, &["keyed"], &[Permanent]).await;
-    fixture.wait_for(DEAD, 1).await;
-    assert_eq!(fixture.requeue(ParkedFilter::new()).await, 1);
-    fixture.wait_for(DEAD, 1).await;
-    assert_eq!(fixture.events().await, 2);
-}
-
-async fn only_a_call_without_an_effect_has_failed<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let app = start(
-        &fixture,
-        &["called"],
-        &[Permanent, Transient, Unknown, AfterAnswer],
-    )
-    .await;
-    fixture.wait_for(DEAD, 4).await;
-    app.handle_all().await.unwrap_err();
-    let faults = Vec::from_iter(
-        app.published::<JobFailed>()
-            .unwrap()
-            .iter()
-            .map(|one| one.fault),
-    );
-    assert!(
-        matches!(*faults, [Permanent, Transient] | [Transient, Permanent]),
-        "{faults:?}"
-    );
+    let _app = start(&fixture, &["keyed"], &[Permanent, Permanent]).await;
+    fixture.wait_for(FINISHED, 2).await;
+    assert_eq!(fixture.events().await, 3);
 }
 
 async fn handle_all_makes_the_other_calls_before_it_reports_a_dead_letter<DB: TestDatabase>(
@@ -233,7 +201,7 @@ async fn a_loop_ends<DB: TestDatabase>(fixture: Fixture<DB>) {
     app.handle_all().await.unwrap_err();
     assert_eq!(
         (fixture.number(DEAD).await, fixture.number(RAISED).await),
-        (4, 3)
+        (1, 3)
     );
 }
 
@@ -278,7 +246,7 @@ fn seat_failed(event: Envelope<SeatWanted>) -> SeatFailed {
     SeatFailed { trip: event.trip }
 }
 
-#[idempotent_handler(consumer = "seats", key = "{message_id}", failure_event = seat_failed)]
+#[idempotent_handler(consumer = "seats", key = "{message_id}", final_failure = seat_failed)]
 async fn reserve_seat<DB: Backend>(
     _: Envelope<SeatWanted>,
     _: &mut UnitOfWork<'_, DB>,
@@ -302,15 +270,13 @@ async fn release_room<DB: Backend>(
     Ok(())
 }
 
-async fn a_saga_compensates_and_no_compensation_overtakes_its_dead_request<DB: TestDatabase>(
-    fixture: Fixture<DB>,
-) {
+async fn a_saga_compensates_a_request_that_has_failed<DB: TestDatabase>(fixture: Fixture<DB>) {
     let rooms = "SELECT count(*) FROM inbox_message WHERE consumer = 'rooms'";
     let seats = "SELECT count(*) FROM inbox_message WHERE consumer = 'seats'";
     let app = start(&fixture, &["trip", "seats", "rooms"], &[]).await;
     let booked = of_tenant(TripBooked { trip: 7 });
     app.deliver(&booked).await.unwrap();
-    app.handle_all().await.unwrap_err();
+    app.handle_all().await.unwrap();
 
     let cancelled = app.published::<TripCancelled>().unwrap();
     assert_eq!(Vec::from_iter(cancelled.iter().map(|one| one.trip)), [7]);
@@ -318,18 +284,8 @@ async fn a_saga_compensates_and_no_compensation_overtakes_its_dead_request<DB: T
     assert_eq!(metadata.correlation_id, booked.metadata.correlation_id);
     assert_eq!(metadata.headers["tenant"], "blue");
     assert_eq!(fixture.number(rooms).await, 1);
-    assert_eq!(fixture.number(seats).await, 0);
-
-    let note = Note::new("ada", "the trip is cancelled").unwrap();
-    fixture
-        .outbox
-        .dead_letters()
-        .discard(ParkedFilter::new().consumer("seats"), note)
-        .finish()
-        .await
-        .unwrap();
-    app.handle_all().await.unwrap();
-    assert_eq!(fixture.number(seats).await, 1);
+    // The final failure has a key too.
+    assert_eq!(fixture.number(seats).await, 2);
 }
 
 fn of_tenant<E: DomainEvent>(event: E) -> Envelope<E> {
@@ -340,6 +296,8 @@ fn of_tenant<E: DomainEvent>(event: E) -> Envelope<E> {
         .insert("tenant".to_owned(), "blue".to_owned());
     event
 }
+
+const REFUSE_EVENTS: &str = "CREATE TRIGGER refuse BEFORE INSERT ON outbox_message BEGIN SELECT raise(ABORT, 'forbidden'); END";
 
 /// A `Job` that the handlers can't decode.
 #[derive(Serialize, Deserialize)]
@@ -366,8 +324,7 @@ async fn a_missing_event_is_logged_and_keeps_the_dead_letter() {
             "unreadable" => app.deliver(&of_tenant(Unreadable {})).await,
             "refused" => app.deliver(&envelope(Job { fault: Permanent })).await,
             "forbidden" => {
-                let trigger = "CREATE TRIGGER refuse BEFORE INSERT ON outbox_message BEGIN SELECT raise(ABORT, 'forbidden'); END";
-                fixture.run_sql(trigger).await;
+                fixture.run_sql(REFUSE_EVENTS).await;
                 app.deliver(&of_tenant(Job { fault: Permanent })).await
             }
             _ => app.deliver(&of_tenant(Job { fault: InFunction })).await,
@@ -383,11 +340,17 @@ async fn a_missing_event_is_logged_and_keeps_the_dead_letter() {
 /// After three crashes, the message is dead. The fourth was in the function of the event.
 #[tokio::test]
 async fn a_crash_loop_tries_the_event_once() {
-    for (crashes, events) in [(3, 2), (4, 1)] {
+    for (crashes, events) in [(3, 1), (4, 0)] {
         let fixture = outbox_tests::sqlite().await;
         // Retries are watched after a start beside another instance.
-        let old = start(&fixture, &["single"], &[Permanent]).await;
+        let old = start(&fixture, &["single"], &[]).await;
+        // Without its event, the first failure leaves a dead letter.
+        fixture.run_sql(REFUSE_EVENTS).await;
+        old.deliver(&of_tenant(Job { fault: Permanent }))
+            .await
+            .unwrap();
         fixture.wait_for(DEAD, 1).await;
+        fixture.run_sql("DROP TRIGGER refuse").await;
         let _new = start(&fixture, &["single"], &[]).await;
         old.shutdown().await.unwrap();
         let crashed = format!(

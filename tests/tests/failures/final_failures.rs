@@ -80,6 +80,13 @@ fn failed(task: Envelope<Task>) -> TaskFailed {
     }
 }
 
+fn explain(task: &Task, error: &str) -> TaskFailed {
+    TaskFailed {
+        number: task.number,
+        text: error.to_owned(),
+    }
+}
+
 fn request(task: &Task) -> Result<(), CallError> {
     match task.fault {
         Permanent => Err(CallError::permanent("status 422")),
@@ -116,7 +123,8 @@ handlers! {
     finishing(final_failure = failed);
     finishing_mail(final_failure = failed, after = mail);
     finishing_charge(final_failure = failed, after = charge);
-    blocking(failure_event = failed);
+    blocking();
+    explained(final_failure = explain);
     plain_mail(after = mail);
     plain_charge(after = charge);
 }
@@ -265,6 +273,19 @@ async fn a_serialization_failure_loses_no_failure_event() {
     }
 }
 
+#[tokio::test]
+async fn the_function_can_take_the_event_and_the_error() {
+    let fixture = outbox_tests::sqlite().await;
+    let app = start(&fixture, "explained").await;
+    raise(&fixture, &[Permanent, Transient], true).await;
+    app.handle_all().await.unwrap();
+    let events = app.published::<TaskFailed>().unwrap();
+    assert_eq!(
+        Vec::from_iter(events.iter().map(|one| &*one.text)),
+        ["invalid", "busy"]
+    );
+}
+
 async fn a_final_failure_leaves_a_lane_of_its_own<DB: TestDatabase>(fixture: Fixture<DB>) {
     let policy = RetryPolicy::new().on_dead(OnDead::Continue);
     let app = TestApp::start(app(&fixture, "finishing", policy))
@@ -285,11 +306,16 @@ async fn only_a_call_that_may_repeat_is_finished_with_an_unknown_result<DB: Test
     fixture: Fixture<DB>,
 ) {
     let app = start(&fixture, "finishing_mail").await;
-    raise(&fixture, &[Permanent, Transient, Unknown, Nothing], true).await;
+    raise(
+        &fixture,
+        &[Permanent, Transient, Unknown, AfterAnswer, Nothing],
+        true,
+    )
+    .await;
     app.handle_all().await.unwrap();
     assert_eq!(
         (failed_numbers(&app), fixture.number(DONE).await),
-        (vec![0, 1, 2], 1)
+        (vec![0, 1, 2, 3], 1)
     );
     assert_eq!(
         fixture.outbox.status().await.unwrap().findings(PATIENCE),
@@ -301,8 +327,8 @@ async fn only_a_call_that_may_repeat_is_finished_with_an_unknown_result<DB: Test
     let _app = start(&fixture, "finishing_charge").await;
     raise(&fixture, &[Permanent, Unknown, AfterAnswer], false).await;
     fixture.wait_for(DEAD, 2).await;
-    fixture.wait_for(FINISHED, 4).await;
-    assert_eq!(fixture.number(RAISED).await, 4);
+    fixture.wait_for(FINISHED, 5).await;
+    assert_eq!(fixture.number(RAISED).await, 5);
     let mut dead = list(&fixture, ParkedState::Dead).await;
     dead.sort_by_key(|one| one.sequence);
     let steps = Vec::from_iter(dead.iter().map(ParkedMessage::next_step));
@@ -352,6 +378,9 @@ async fn operators_see_a_failure_event_and_are_advised_to_discard<DB: TestDataba
     let _app = start(&fixture, "blocking").await;
     raise(&fixture, &[Permanent, Permanent], false).await;
     fixture.wait_for(DEAD, 2).await;
+    // Version 0.1.28 has raised events beside dead letters.
+    let raised = "INSERT INTO inbox_failure SELECT id, 'TaskFailed', false, false FROM outbox_parked_message";
+    fixture.run_sql(raised).await;
     for dead in list(&fixture, ParkedState::Dead).await {
         let advice = (dead.failure_event.as_deref(), dead.next_step());
         assert_eq!(

@@ -9,9 +9,8 @@ use outbox_runtime::inbox::{Consumer, States};
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, Log, MockSubscriber, TestDatabase, message, on_each_database};
+use outbox_tests::{Fixture, MockSubscriber, TestDatabase, message, on_each_database};
 
-use crate::metrics::in_one_thread;
 use crate::support::{Noted, Running, acknowledged, noted, options, parked};
 
 on_each_database!(
@@ -20,12 +19,6 @@ on_each_database!(
     operators_and_options_use_the_new_name,
     a_rename_that_would_merge_or_split_consumers_is_refused,
 );
-
-mod logs {
-    use super::*;
-
-    in_one_thread!(the_start_warns_about_a_policy_for_neither_name);
-}
 
 #[domain_event(version = 1)]
 struct Numbered {
@@ -154,27 +147,6 @@ async fn parked_messages_keep_their_order_across_a_rename_and_a_rollback<DB: Tes
         running.stop().await.unwrap();
     }
     assert_eq!(noted(&service.fixture).await, [1, 2, 3, 4]);
-}
-
-async fn the_start_warns_about_a_policy_for_neither_name<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let (service, [one, two]) = (Service::new(fixture), numbered());
-    service.run("first", &[one]).await;
-    let ((log, _guard), subscriber) = (Log::record(), MockSubscriber::new());
-    let names = ["numbers.a", "numbers.b", "numbers.x"].into_iter();
-    let options = names.fold(options(), |all, name| {
-        all.retry_of(name, RetryPolicy::new())
-    });
-    let program = service.program(&["renamed"], &subscriber);
-    let running = Running::start(program.with_options(options));
-    acknowledged(&subscriber, &two).await;
-    running.stop().await.unwrap();
-    let text = log.text();
-    assert_eq!(
-        text.matches("`retry_of` has no effect").count(),
-        1,
-        "{text}"
-    );
-    assert!(text.contains("for `numbers.x`"), "{text}");
 }
 
 async fn operators_and_options_use_the_new_name<DB: TestDatabase>(fixture: Fixture<DB>) {

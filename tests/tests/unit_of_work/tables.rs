@@ -52,7 +52,7 @@ async fn the_book_names_every_table<DB: BankDb>(fixture: Fixture<DB>) {
             tables.insert(name);
         }
     }
-    assert_eq!(tables.len(), if DB::NAME == "MySQL" { 46 } else { 44 });
+    assert_eq!(tables.len(), if DB::NAME == "MySQL" { 48 } else { 46 });
 }
 
 async fn tables_that_are_missing_or_newer_are_reported<DB: BankDb>(fixture: Fixture<DB>) {

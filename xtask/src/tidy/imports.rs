@@ -38,7 +38,7 @@ const LAYERS: &[(&str, &str)] = &[
         "recurring",
         "domain error telemetry policy store health service task",
     ),
-    ("handler", "domain error store unit_of_work"),
+    ("handler", "domain error policy store unit_of_work"),
     ("axum", "domain error store health unit_of_work"),
     ("coordination", "lock store health service"),
     (
@@ -67,7 +67,7 @@ const LAYERS: &[(&str, &str)] = &[
         "domain error telemetry clock lock cooperative policy fault store broker health service task unit_of_work coordination \
          handler saga release",
     ),
-    ("jobs", "store unit_of_work handler inbox"),
+    ("jobs", "domain store service unit_of_work handler inbox"),
     (
         "operator",
         "domain error store broker health service unit_of_work handler coordination retention saga relay release jobs",

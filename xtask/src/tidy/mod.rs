@@ -96,7 +96,9 @@ pub(crate) fn list_files(root: &Path) -> Result<Vec<String>> {
 fn check(file: &str, text: &str) -> Result<Vec<Finding>> {
     let mut findings = words::check_local_names(file, text);
     findings.extend(words::check_sql_file(file));
-    let lines = text.lines().count();
+    // Attributes must be in the root of their crate, so their manual can't be split.
+    let is_manual = |line: &&str| file == "outbox-macros/src/lib.rs" && line.starts_with("///");
+    let lines = text.lines().filter(|line| !is_manual(line)).count();
     if file.ends_with(".rs") && file.contains("/src/") && lines > MAX_LINES {
         let message = format!("{lines} lines; split the file, {MAX_LINES} is the limit");
         findings.push(Finding::new(lines, message));

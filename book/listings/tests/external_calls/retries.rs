@@ -83,6 +83,71 @@ async fn a_longer_default_keeps_the_limit_of_the_mails() -> TestResult {
     count_mails(app.consumer_options(options_for_a_weekend()), &mailer).await
 }
 
+mod job {
+    use std::sync::Arc;
+    use std::sync::atomic::{AtomicU32, Ordering};
+    use std::time::Duration;
+
+    use anyhow::bail;
+    use outbox_runtime::prelude::*;
+    use outbox_runtime::testing::{TestApp, envelope};
+
+    use crate::TestResult;
+    use crate::mails::customers;
+
+    #[domain_event(version = 1)]
+    struct ReportWanted {
+        number: u32,
+    }
+
+    struct Report {
+        is_deleted: bool,
+        url: Option<String>,
+    }
+
+    /// A report is ready at the seventh request.
+    #[derive(Clone, Default)]
+    struct Api(Arc<AtomicU32>);
+
+    impl Api {
+        async fn report(&self, number: u32) -> std::io::Result<Report> {
+            let is_ready = self.0.fetch_add(1, Ordering::SeqCst) == 6;
+            let url = is_ready.then(|| format!("/reports/{number}"));
+            Ok(Report {
+                is_deleted: false,
+                url,
+            })
+        }
+    }
+
+    // ANCHOR: job
+    #[job(name = "report.fetch", attempts = 5)]
+    async fn fetch_report(event: &ReportWanted, State(api): State<Api>) -> anyhow::Result<String> {
+        let report = api.report(event.number).await?; // retried
+        if report.is_deleted {
+            bail!(HandlerError::permanent("the report is deleted")); // not retried
+        }
+        let Some(url) = report.url else {
+            let waits = HandlerError::transient("the report is not ready");
+            bail!(waits.retry_after(Duration::from_mins(1))); // uses no attempt
+        };
+        Ok(url)
+    }
+    // ANCHOR_END: job
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_job_waits_more_often_than_its_attempts() -> TestResult {
+        let api = Api::default();
+        let app = App::new(Outbox::new("shop", customers().await)).state(api.clone());
+        let app = TestApp::start(app.select_consumers(|name| name == "report.fetch")).await?;
+        app.deliver(&envelope(ReportWanted { number: 1 })).await?;
+        app.handle_all().await?;
+        assert_eq!(api.0.load(Ordering::SeqCst), 7);
+        Ok(())
+    }
+}
+
 mod unordered {
     use book_listings::postgres;
     use outbox_runtime::inbox::ConsumerOptions;

@@ -89,7 +89,7 @@ fn check_defaults(section: &str, defaults: &impl Debug) {
     let fields = code.lines().filter_map(|line| line.strip_prefix("    "));
     for field in fields.filter(|field| field.starts_with(char::is_alphabetic)) {
         let option = field.split(':').next().unwrap_or_default();
-        // The field `pass` has options of its own, only tests can set the next three, and the last three record
+        // The field `pass` has options of its own, only tests can set the next three, and the last four record
         // whether a default applies.
         let hidden = [
             "pass",
@@ -99,6 +99,7 @@ fn check_defaults(section: &str, defaults: &impl Debug) {
             "has_default_batch_size",
             "is_prefetch_set",
             "keeps_contents",
+            "has_long_delays",
         ];
         let is_listed = hidden.contains(&option) || rows.iter().any(|row| has_name(row, option));
         assert!(is_listed, "{section}::{option} is not on the page");

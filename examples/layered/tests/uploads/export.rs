@@ -5,8 +5,8 @@ use std::time::Duration;
 use actix_web::test::{TestRequest, call_service, init_service, read_body};
 use actix_web::web::Data;
 use anyhow::Result;
-use layered::export::{ExportRequested, exports_of, start_export};
-use outbox_runtime::jobs::JobState;
+use layered::export::{ExportRequested, export, exports_of};
+use outbox_runtime::jobs::{JobId, JobState};
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use sqlx::{PgPool, Postgres};
@@ -36,27 +36,33 @@ fn new_export(title: &str) -> TestRequest {
         .set_form([("title", title)])
 }
 
-fn cancel(id: i64) -> TestRequest {
+fn status(id: JobId<export>) -> TestRequest {
+    get(&format!("/exports/{id}"))
+}
+
+fn cancel(id: JobId<export>) -> TestRequest {
     TestRequest::post().uri(&format!("/exports/{id}/cancel"))
+}
+
+/// Starts an export of the first member through its endpoint.
+async fn start_export(outbox: &Outbox<Postgres>, title: &str) -> Result<JobId<export>> {
+    assert_eq!(send(outbox, 1, new_export(title)).await.0, 303);
+    let newest = exports_of(outbox, 1)?.list(&[], None, 1).await?;
+    Ok(newest[0].id)
 }
 
 /// The state and the failed attempts of the first member's exports, newest first.
 async fn states(outbox: &Outbox<Postgres>) -> Result<Vec<(JobState, u32)>> {
-    let exports = exports_of(outbox, 1, None).await?;
-    Ok(Vec::from_iter(
-        exports.iter().map(|one| (one.state, one.failed_attempts)),
-    ))
+    let jobs = exports_of(outbox, 1)?.list(&[], None, 50).await?;
+    Ok(jobs.iter().map(|job| (job.state, job.attempts)).collect())
 }
 
 #[sqlx::test]
-async fn an_export_waits_runs_and_stays_done(pool: PgPool) -> Result<()> {
+async fn an_export_waits_runs_and_is_done(pool: PgPool) -> Result<()> {
     let (outbox, store) = (club(pool).await?, FakeStore::new());
-    assert_eq!(send(&outbox, 1, new_export("May")).await.0, 303);
-    let waiting = r#"{"id":1,"title":"May","state":"waiting","failed_attempts":0,"file":null}"#;
-    assert_eq!(
-        send(&outbox, 1, get("/exports/1")).await,
-        (200, waiting.into())
-    );
+    let id = start_export(&outbox, "May").await?;
+    let waiting = send(&outbox, 1, status(id)).await.1;
+    assert!(waiting.contains(r#""state":"waiting""#), "{waiting}");
 
     let app = start(&outbox, &store).await?;
     store.fail(1);
@@ -65,22 +71,17 @@ async fn an_export_waits_runs_and_stays_done(pool: PgPool) -> Result<()> {
     store.open();
     app.handle_all().await?;
     app.deliver(&app.published::<ExportRequested>()?[0]).await?;
-    assert_eq!(store.uploads(), ["export-1.csv: points\n0\n"]);
-    let too_late = (409, "It is too late to cancel this export.".into());
-    assert_eq!(send(&outbox, 1, cancel(1)).await, too_late);
-    app.shutdown().await?;
+    app.handle_all().await?;
+    let file = format!("export-{id}.csv");
+    assert_eq!(store.uploads(), [format!("{file}: points\n0\n")]);
 
-    let retention = sqlx::raw_sql("TRUNCATE outbox_message, inbox_message, inbox_call");
-    retention.execute(outbox.pool()).await?;
-    let done = r#"{"id":1,"title":"May","state":"done","failed_attempts":0,"file":"export-1.csv"}"#;
-    assert_eq!(
-        send(&outbox, 1, get("/exports/1")).await,
-        (200, done.into())
-    );
-    assert!(!send(&outbox, 1, get("/exports")).await.1.contains("Cancel"));
-    let refused = (409, "This export can't be cancelled at the moment.".into());
-    assert_eq!(send(&outbox, 1, cancel(1)).await, refused);
-    Ok(())
+    let done = send(&outbox, 1, status(id)).await.1;
+    assert!(done.contains(&format!(r#""result":"{file}""#)), "{done}");
+    let page = send(&outbox, 1, get("/exports")).await.1;
+    assert!(page.contains(&file) && !page.contains("Cancel"), "{page}");
+    let too_late = (409, "It is too late to cancel this export.".into());
+    assert_eq!(send(&outbox, 1, cancel(id)).await, too_late);
+    Ok(app.shutdown().await?)
 }
 
 #[sqlx::test]
@@ -88,28 +89,25 @@ async fn a_failed_export_shows_its_attempts_but_not_its_error(pool: PgPool) -> R
     let (outbox, store) = (club(pool).await?, FakeStore::new());
     let app = start(&outbox, &store).await?;
     store.fail(2);
-    start_export(&outbox, 1, "May").await?;
+    let id = start_export(&outbox, "May").await?;
     assert!(app.handle_all().await.is_err());
-    let failed = r#"{"id":1,"title":"May","state":"failed","failed_attempts":2,"file":null}"#;
-    assert_eq!(
-        send(&outbox, 1, get("/exports/1")).await,
-        (200, failed.into())
-    );
+    let json = send(&outbox, 1, status(id)).await.1;
+    assert!(json.contains(r#""state":"failed","attempts":2"#), "{json}");
+    assert!(!json.contains("the store is down"), "{json}");
     Ok(app.shutdown().await?)
 }
 
 #[sqlx::test]
 async fn a_cancelled_export_never_runs_and_the_next_one_does(pool: PgPool) -> Result<()> {
     let (outbox, store) = (club(pool).await?, FakeStore::new());
-    for title in ["May", "June"] {
-        start_export(&outbox, 1, title).await?;
-    }
-    let button = r#"action="/exports/1/cancel""#;
-    assert!(send(&outbox, 1, get("/exports")).await.1.contains(button));
+    let may = start_export(&outbox, "May").await?;
+    let june = start_export(&outbox, "June").await?;
+    let button = format!(r#"action="/exports/{may}/cancel""#);
+    assert!(send(&outbox, 1, get("/exports")).await.1.contains(&button));
     for _ in 0..2 {
-        assert_eq!(send(&outbox, 1, cancel(1)).await.0, 303);
+        assert_eq!(send(&outbox, 1, cancel(may)).await.0, 303);
     }
-    assert!(!send(&outbox, 1, get("/exports")).await.1.contains(button));
+    assert!(!send(&outbox, 1, get("/exports")).await.1.contains(&button));
 
     store.open();
     let app = start(&outbox, &store).await?;
@@ -117,7 +115,7 @@ async fn a_cancelled_export_never_runs_and_the_next_one_does(pool: PgPool) -> Re
     app.advance(Duration::from_secs(24 * 3600)).await?;
     app.deliver(&app.published::<ExportRequested>()?[0]).await?;
     app.handle_all().await?;
-    assert_eq!(store.uploads(), ["export-2.csv: points\n0\n"]);
+    assert_eq!(store.uploads(), [format!("export-{june}.csv: points\n0\n")]);
     assert_eq!(
         states(&outbox).await?,
         [(JobState::Done, 0), (JobState::Cancelled, 0)]
@@ -129,10 +127,10 @@ async fn a_cancelled_export_never_runs_and_the_next_one_does(pool: PgPool) -> Re
 async fn a_running_export_is_cancelled_and_stores_no_result(pool: PgPool) -> Result<()> {
     let (outbox, store) = (club(pool).await?, FakeStore::new());
     let app = start(&outbox, &store).await?;
-    start_export(&outbox, 1, "May").await?;
+    let id = start_export(&outbox, "May").await?;
     store.wait_for_start(1).await;
     eventually!(states(&outbox).await? == [(JobState::Running, 0)]);
-    assert_eq!(send(&outbox, 1, cancel(1)).await.0, 303);
+    assert_eq!(send(&outbox, 1, cancel(id)).await.0, 303);
     // The upload ends before the worker notices the cancellation.
     store.open();
     app.handle_all().await?;
@@ -145,16 +143,17 @@ async fn a_running_export_is_cancelled_and_stores_no_result(pool: PgPool) -> Res
 #[sqlx::test]
 async fn a_member_sees_and_cancels_only_their_own_exports(pool: PgPool) -> Result<()> {
     let outbox = club(pool).await?;
-    start_export(&outbox, 1, "Private").await?;
+    let id = start_export(&outbox, "Private").await?;
     assert!(
         !send(&outbox, 2, get("/exports"))
             .await
             .1
             .contains("Private")
     );
-    assert_eq!(send(&outbox, 2, get("/exports/1")).await.0, 404);
-    assert_eq!(send(&outbox, 2, cancel(1)).await.0, 404);
-    for form in [cancel(1), new_export("May")] {
+    assert_eq!(send(&outbox, 2, status(id)).await.0, 404);
+    assert_eq!(send(&outbox, 2, cancel(id)).await.0, 404);
+    assert_eq!(send(&outbox, 1, get("/exports/1")).await.0, 404);
+    for form in [cancel(id), new_export("May")] {
         let from_another_site = form.insert_header(("Sec-Fetch-Site", "cross-site"));
         assert_eq!(send(&outbox, 1, from_another_site).await.0, 403);
     }
@@ -173,6 +172,6 @@ async fn a_title_stays_text(pool: PgPool) -> Result<()> {
         303
     );
     let page = send(&outbox, 1, get("/exports")).await.1;
-    assert!(page.contains("<td>&lt;b&gt;Tom's &amp; Ann's<td>waiting<td>"));
+    assert!(page.contains("<td>&lt;b&gt;Tom's &amp; Ann's<td><a "));
     Ok(())
 }

@@ -62,9 +62,15 @@ pub(crate) const EVENT: Hints = &[
     ),
 ];
 
+const RETRIES: (&str, &str) = (
+    "retry retries max_retries max_attempts tries retry_policy retry_delay",
+    "write `attempts = 3` for a first attempt and two retries, and `backoff = \"15s\"` for the first delay",
+);
+
 pub(crate) const HANDLER: Hints = &[
+    RETRIES,
     (
-        "on_failure on_fail on_failed on_error on_dead on_dead_letter dead_letter dlq fault fallback",
+        "failure_event on_failure on_fail on_failed on_error on_dead on_dead_letter dead_letter dlq fault fallback",
         "write `final_failure` with a function that builds the event for a message that has failed for good",
     ),
     (
@@ -101,8 +107,8 @@ pub(crate) const HANDLER: Hints = &[
         START,
     ),
     (
-        "ttl expires max_age",
-        "write `expires_after = \"10m\"` to skip old messages; `RetryPolicy::max_age` limits retries",
+        "ttl expires",
+        "write `expires_after = \"10m\"` to skip old messages; `max_age` limits retries",
     ),
     ("no_timeout", "write `timeout = none`"),
     (
@@ -149,13 +155,30 @@ pub(crate) const SEQUENCE: Hints = &[
     ),
 ];
 
-pub(crate) const CALL: Hints = &[
+pub(crate) const QUEUE: Hints = &[
     (
-        "failure_event",
-        "write `failure_event` in the handler's `#[idempotent_handler]`, or in `handler(..)`",
+        "key by partition partition_key",
+        "write `per = \"{event.customer}\"` to name what takes turns",
     ),
     (
-        "final_failure on_failure on_fail on_failed on_error on_dead on_dead_letter dead_letter dlq fault fallback",
+        "limit max global global_limit",
+        "`total` limits all running jobs, and `each` those of one key",
+    ),
+    (
+        "concurrency rate_limit unique",
+        "write it after `queue(..)`",
+    ),
+    (
+        "name _",
+        "each job has its own queue, which needs no name; write limits such as `queue(total = 10)`",
+    ),
+];
+
+pub(crate) const CALL: Hints = &[
+    ("per each total priority", "write it inside of `queue(..)`"),
+    RETRIES,
+    (
+        "final_failure failure_event on_failure on_fail on_failed on_error on_dead on_dead_letter dead_letter dlq fault fallback",
         "write `final_failure` in the handler's `#[idempotent_handler]`, or in `handler(..)`",
     ),
     (
@@ -163,7 +186,7 @@ pub(crate) const CALL: Hints = &[
         "write `rate_limit` with the requests of all instances, such as `rate_limit = \"10/s\"`",
     ),
     (
-        "expires_after expires ttl max_age",
+        "expires_after expires ttl",
         "a call does not expire; write `expires_after` on a handler that raises an event, and make the call for that event",
     ),
     (
@@ -197,6 +220,26 @@ pub(crate) const CALL: Hints = &[
     (
         "after",
         "write `after` with the name of this function on its handler",
+    ),
+];
+
+/// Those of [`CALL`] follow.
+pub(crate) const JOB: Hints = &[
+    (
+        "on_unknown idempotent on_timeout within at_most_once at_least_once",
+        "a job may run twice; use `#[external_call]` for work that must not",
+    ),
+    (
+        "failure_event on_failure on_fail on_failed on_error on_dead on_dead_letter dead_letter dlq fault fallback",
+        "write `final_failure` with a function that builds the event for a job that has failed for good",
+    ),
+    (
+        "key consumer versions start shared_key offset_in_key unique_across_tenants",
+        "write it in `handler(key = \"{message_id}\", ..)`; to merge waiting jobs, write `unique = \"{event.member}\"`",
+    ),
+    (
+        "without_handler",
+        "write `own_handler` if a handler names the job with `after`",
     ),
 ];
 

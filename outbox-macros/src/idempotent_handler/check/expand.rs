@@ -5,13 +5,10 @@ use quote::{quote, quote_spanned};
 use syn::spanned::Spanned;
 use syn::{LitStr, Type};
 
-use crate::idempotent_handler::expand::{
-    fill_from_message, open_event, optional_duration, reads_event,
-};
 use crate::item::error_span;
-use crate::output::option;
+use crate::output::{option, optional_duration};
 use crate::runtime_path::RuntimePath;
-use crate::template::Template;
+use crate::template::{Template, fill_from_message, open_event, reads_event};
 
 use super::{Check, EventField, Sequence};
 

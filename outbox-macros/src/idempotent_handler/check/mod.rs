@@ -11,9 +11,7 @@ use syn::{Expr, Ident, LitInt, LitStr, Member};
 use crate::attribute::{Argument, Arguments, Syntax, hints};
 use crate::diagnostics::Diagnostics;
 use crate::item::unraw;
-use crate::template::Template;
-
-use super::validate;
+use crate::template::{Template, read_for_message};
 
 const SYNTAX: Syntax = Syntax {
     attribute: "idempotent_handler(sequence(..))",
@@ -139,7 +137,7 @@ impl Sequence {
             .get("first")
             .and_then(|first| read_first(first, diagnostics));
         let literal = arguments.get("of")?.string(diagnostics)?;
-        let stream = validate::key(&literal, "{aggregate_id}", diagnostics);
+        let stream = read_for_message(&literal, "{aggregate_id}", diagnostics);
         let counter = number
             .as_ref()
             .map_or(vec!["sequence".to_owned()], EventField::path);

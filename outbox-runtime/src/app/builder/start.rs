@@ -12,7 +12,7 @@ use crate::app::checks;
 use crate::app::checks::unreachable::warn_about_versions;
 use crate::app::checks::{conflicts, debezium, moved_consumers, stored_values, tenants};
 use crate::app::error::AppError;
-use crate::app::running::{AppParts, RunningApp};
+use crate::app::running::{AppParts, RunningApp, grace_period};
 use crate::app::tasks::broker_check::CheckedBroker;
 #[cfg(feature = "metrics")]
 use crate::app::tasks::sampling::Sampler;
@@ -60,12 +60,16 @@ impl Setup {
             .group_of(self.service.name())
             .to_owned();
         let mut handlers = Handlers::collect(&*self.typed, group, &self.selection, &self.states);
-        let grace = self.deadline / 4 * 3;
+        let grace = grace_period(self.deadline);
         // Without consumers, the tables can belong to another group.
         let group = self.is_consuming(&handlers).then_some(group);
         let mut problems = self.check(&handlers, group, tables).await?;
         if problems.is_empty() {
             problems = policies.await.map_err(AppError::Database)?;
+        }
+        if let Some(group) = group.filter(|_| problems.is_empty()) {
+            let checked = checks::check_retry_names(&self.service, group, &self.consumer_options);
+            problems = checked.await.map_err(AppError::Database)?;
         }
         if !problems.is_empty() {
             return Err(AppError::Startup(problems));

@@ -14,8 +14,8 @@ pub(crate) mod unused;
 use std::collections::BTreeMap;
 
 use crate::error::problem::Problem;
-use crate::handler::{AggregateRegistration, EventRegistration};
-use crate::inbox::{Handlers, read_consumer_list};
+use crate::handler::{AggregateRegistration, EventRegistration, HandlerRegistration};
+use crate::inbox::{ConsumerOptions, Handlers, read_consumer_list};
 use crate::service::Service;
 use crate::store::Error;
 
@@ -70,6 +70,33 @@ pub(super) async fn check_tables_of_outbox(
         Err(error @ Error::Database { .. }) => Err(error),
         Err(error) => Ok(vec![Problem::new(error.to_string())]),
     }
+}
+
+/// Reports each name in `retry_of` that is no consumer of this program, or of another one of the service.
+///
+/// # Errors
+/// If the database can't be read.
+pub(super) async fn check_retry_names(
+    service: &Service,
+    group: &str,
+    options: &ConsumerOptions,
+) -> Result<Vec<Problem>, Error> {
+    let is_linked = |name: &str| {
+        HandlerRegistration::all()
+            .any(|one| one.consumer == name || one.renamed_from.contains(&name))
+    };
+    let mut unknown = Vec::from_iter(options.retry_of.keys().filter(|name| !is_linked(name)));
+    if !unknown.is_empty() {
+        let list = read_consumer_list(service, group).await?;
+        unknown.retain(|name| !list.knows(list.names.stored(name)));
+    }
+    let problem = |name: &String| {
+        Problem::new(format!(
+            "unknown consumer `{name}` in `retry_of`; pass the `consumer` of a handler, or write `attempts` in the \
+             attribute of the handler, job or call"
+        ))
+    };
+    Ok(unknown.into_iter().map(problem).collect())
 }
 
 /// Reports the settings under which a relay would skip events.

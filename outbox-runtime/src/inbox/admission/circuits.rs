@@ -143,7 +143,8 @@ impl Circuits {
         first_of: Option<String>,
         now: Instant,
     ) -> bool {
-        if failure.cause != FailureCode::Handler || failure.kind == FailureKind::Permanent {
+        let is_of_code = matches!(failure.cause, FailureCode::Handler | FailureCode::Postponed);
+        if !is_of_code || failure.kind == FailureKind::Permanent {
             return false;
         }
         // The probe of one circuit can fail in another.

@@ -19,6 +19,8 @@ use std::sync::Arc;
 
 use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::{sleep_until, timeout};
+use tokio_util::task::TaskTracker;
+use tokio_util::task::task_tracker::TaskTrackerToken;
 use tracing::debug;
 
 pub(crate) use self::circuits::{Call, Candidate, Search};
@@ -40,6 +42,8 @@ pub(crate) struct Admission {
     pub(crate) circuits: BTreeMap<&'static str, Arc<ReportedCircuits>>,
     pub(crate) crashes: CrashWatch,
     pub(crate) delay: HandlerDelay,
+    /// Counts the tickets, and so all that runs.
+    pub(crate) tickets: TaskTracker,
 }
 
 /// What a message holds while it runs or is being parked. End it with [`finish`](Self::finish) if its guard is watched.
@@ -54,6 +58,7 @@ pub(crate) struct Ticket<'a> {
     pub(crate) park_reason: Option<ParkReason>,
     guard: Option<RunGuard>,
     permit: Option<Permit>,
+    _counted: TaskTrackerToken,
 }
 
 /// A ticket that has its crash guard. Each call of a handler or a request needs it, so no way can run them beside a
@@ -99,6 +104,7 @@ impl Admission {
                 .collect(),
             crashes: CrashWatch::new(context, has_leases),
             delay: HandlerDelay::new(has_leases && has_delivery_limit),
+            tickets: TaskTracker::new(),
         }
     }
 
@@ -162,6 +168,7 @@ impl Admission {
                 park_reason,
                 guard: None,
                 permit,
+                _counted: self.tickets.token(),
             });
         }
         drop(waiting);

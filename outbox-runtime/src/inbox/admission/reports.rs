@@ -42,7 +42,7 @@ impl ReportedCircuits {
         Arc::new(this)
     }
 
-    pub(super) fn stops(&self, call: Call) -> bool {
+    pub(crate) fn stops(&self, call: Call) -> bool {
         lock(&self.circuits).stops(call)
     }
 

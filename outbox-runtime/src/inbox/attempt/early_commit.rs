@@ -131,6 +131,7 @@ impl Attempts {
                     let failed = FailedRetry {
                         id: taken.id,
                         attempts: 0,
+                        attempt: 1,
                         own_lane: None,
                         failure,
                     };

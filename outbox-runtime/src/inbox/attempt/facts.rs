@@ -4,7 +4,7 @@ use super::steps::Attempts;
 use crate::domain::Metadata;
 use crate::inbox::handlers::Handler;
 use crate::inbox::plan::{CallStep, Facts, Slot};
-use crate::store::TakenMessage;
+use crate::store::{ParkReason, TakenMessage};
 
 impl Attempts {
     /// The facts of a message that has just been delivered. Its caller adds what has happened to it since.
@@ -24,7 +24,10 @@ impl Attempts {
                 .registration
                 .after
                 .map_or(CallStep::None, |call| CallStep::Needed {
-                    has_rate_limit: call.spacing.is_some(),
+                    limit: match handler.has_positions() {
+                        true => Some(ParkReason::Queue),
+                        false => call.spacing.map(|_| ParkReason::RateLimit),
+                    },
                     slot: Slot::Unasked,
                 }),
         }

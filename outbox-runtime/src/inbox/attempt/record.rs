@@ -151,7 +151,8 @@ impl<'a> Attempt<'a> {
         );
         // These don't occur again when the messages are handled alone.
         if let Some(handler) = all.first().map(|one| one.item.handler).filter(|handler| {
-            handler.registration.is_grouped && failure.cause != FailureCode::Handler
+            handler.registration.is_grouped
+                && !matches!(failure.cause, FailureCode::Handler | FailureCode::Postponed)
         }) {
             let text = format!(
                 "a batch of consumer {} was rolled back: {reason}",

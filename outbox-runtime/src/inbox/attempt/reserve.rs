@@ -75,8 +75,7 @@ impl<'a> Item<'a> {
 
     /// Counts from 1. Attempts that are repeated without parking, after a batch or a conflict, have the same number.
     pub(super) fn attempt(&self) -> u32 {
-        self.parked
-            .map_or(1, |(_, taken)| taken.attempts.saturating_add(1))
+        self.parked.map_or(1, |(_, taken)| taken.attempt())
     }
 }
 

@@ -46,6 +46,8 @@ pub(crate) struct Claims {
     short: Mutex<HashMap<(i64, i64), ShortClaim>>,
     cancelled: Mutex<Vec<CallRow>>,
     held: TaskTracker,
+    /// Counts the held claims of calls with `repeat`.
+    pub(crate) jobs: TaskTracker,
 }
 
 /// A claim whose result is not stored. Drop it after its request.
@@ -56,6 +58,7 @@ pub(super) struct HeldClaim<'a> {
     pub(super) is_releasable: bool,
     ends: Option<watch::Sender<Option<Instant>>>,
     _held: TaskTrackerToken,
+    _job: Option<TaskTrackerToken>,
 }
 
 impl Claims {
@@ -66,6 +69,7 @@ impl Claims {
             short: Mutex::default(),
             cancelled: Mutex::default(),
             held: TaskTracker::new(),
+            jobs: TaskTracker::new(),
         }
     }
 
@@ -100,10 +104,12 @@ impl Claims {
             is_releasable: call.continues_after_shutdown(),
             ends,
             _held: self.held.token(),
+            _job: call.is_repeatable().then(|| self.jobs.token()),
         }
     }
 
-    /// Renews the short claims, also during a shutdown. It runs in another task than the requests, which may block theirs.
+    /// Renews the short claims and stores their progress, also during a shutdown. It runs in another task than the requests,
+    /// which may block theirs.
     pub(crate) async fn renew(&self) -> Infallible {
         let service = &self.context.service;
         let fifth = self.duration / 5;
@@ -112,7 +118,9 @@ impl Claims {
             let start = Instant::now();
             let due: (Vec<_>, Vec<_>) = (lock(&self.short).values())
                 .filter(|one| one.claimed_at.elapsed() < one.renewed_for)
-                .filter(|one| *one.ends.borrow() < Some(start + fifth * 3))
+                .filter(|one| {
+                    one.row.progress.take_change() || *one.ends.borrow() < Some(start + fifth * 3)
+                })
                 .map(|one| (one.row.clone(), one.ends.clone()))
                 .unzip();
             if due.0.is_empty() {

@@ -127,6 +127,7 @@ impl ExternalCalls {
             taken: &taken,
             idempotency_key: handler.key(&taken.message).ok()?,
             replacement: None,
+            position: None,
         };
         drop(guard);
         let lane = DueLane {

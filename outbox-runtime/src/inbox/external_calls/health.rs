@@ -74,7 +74,8 @@ impl UnsettledCalls {
                 .filter(|row| !is_on_time(row))
                 .map(|row| row.age)
                 .max();
-            let reason = late.filter(|&age| age >= MAX_HEALTHY_AGE).map(|age| {
+            // The health of its consumer reports a job that keeps failing.
+            let reason = late.filter(|&age| age >= MAX_HEALTHY_AGE && !call.is_job).map(|age| {
                 let problem = format!(
                     "external call {name}: {running} running, {unknown} with an unknown result; the oldest was sent \
                      {} minutes ago",

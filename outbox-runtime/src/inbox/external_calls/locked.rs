@@ -27,6 +27,11 @@ impl ExternalCalls {
         let Some(_permit) = self.rates.permit(call).await else {
             return Ok(None);
         };
+        let queue = self.queues.get(&*lane.consumer);
+        let _claiming = match queue {
+            Some(queue) => queue.claims.acquire().await.ok(),
+            None => None,
+        };
         let mut transaction = self.context.service.begin_own().await?;
         let (connection, store) = (transaction.connection(), self.context.store());
         let claimed_at = Instant::now();
@@ -73,13 +78,25 @@ impl ExternalCalls {
                 .await?;
             return Ok(None);
         }
-        // It comes last, because all instances wait for its lock.
-        let is_claimed = is_claimed
-            && self
-                .rates
-                .admit(connection, lane, pending, &unclaimed)
-                .await
-                .map_err(Error::database(CLAIMING))?;
+        if is_claimed && row.attempts == 1 && pending.is_unique_in(lane) {
+            let begun = store.begin_unique(connection, lane, taken).await;
+            begun.map_err(Error::database(CLAIMING))?;
+        }
+        // The limits come last, because all instances wait for their lock.
+        let is_claimed = match queue {
+            _ if !is_claimed => Ok(false),
+            Some(queue) => queue.admit(connection, self, lane, pending, row.id).await,
+            None => {
+                self.rates
+                    .admit(connection, lane, pending, &unclaimed)
+                    .await
+            }
+        }
+        .map_err(Error::database(CLAIMING))?;
+        if queue.is_some() && is_due && !is_claimed {
+            // The job keeps its position.
+            return transaction.rollback().await.map(|()| None);
+        }
         transaction.commit().await?;
         Ok(is_claimed.then_some(ClaimedCall {
             row,
@@ -165,7 +182,7 @@ impl ExternalCalls {
         if !claimed.is_current(&row) {
             return self.end_unwanted(transaction, claimed, &row).await;
         }
-        row.state = match claimed.was_unknown || request.may_be_sent {
+        row.state = match !call.is_job && (claimed.was_unknown || request.may_be_sent) {
             true => CallState::Unknown,
             false => CallState::NotSent,
         };
@@ -175,6 +192,7 @@ impl ExternalCalls {
         if !keeps_lease {
             row.lease = Duration::ZERO;
         }
+        row.progress = claimed.row.progress.clone();
         row.last_cause = Some(request.failure.reason.clone());
         store
             .update_call(connection, &row, None)
@@ -185,8 +203,8 @@ impl ExternalCalls {
         stored.await.map(drop)
     }
 
-    /// Drops a result that has come too late. If its job was cancelled, the next event of its aggregate has waited for the end
-    /// of the request, and continues.
+    /// Drops a result that has come too late. If its job was cancelled, its place and the next event of its aggregate have
+    /// waited for the end of the request.
     async fn end_unwanted(
         &self,
         mut transaction: WriteTransaction,
@@ -197,6 +215,11 @@ impl ExternalCalls {
             return transaction.rollback().await;
         }
         let store = self.context.store();
+        if self.queues.contains_key(&*row.consumer) {
+            let ids = [row.id];
+            let removed = store.remove_places(transaction.connection(), &row.consumer, &ids);
+            removed.await.map_err(Error::database(STORING))?;
+        }
         let woken = store.wake_messages(transaction.connection(), row.id, false);
         woken.await.map_err(Error::database(STORING))?;
         transaction.commit().await?;

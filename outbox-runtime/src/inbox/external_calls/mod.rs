@@ -13,6 +13,8 @@
 //! | `request.rs` | runs the user's function |
 //! | `claims.rs` | renews and releases claims |
 //! | `rate/` | rate limits |
+//! | `queue/` | lets the keys of a queue take turns, within its limits |
+//! | `unique.rs` | lets one run finish the waiting jobs of its key |
 //! | `health.rs` | reports calls without an answer |
 
 #[cfg(feature = "reqwest")]
@@ -23,10 +25,12 @@ mod handover;
 mod health;
 mod locked;
 mod new_calls;
+mod queue;
 mod rate;
 mod request;
 mod sender;
 mod steps;
+mod unique;
 
 #[cfg(feature = "reqwest")]
 pub use self::call_client::{CallClient, CallResponse};

@@ -16,7 +16,7 @@ use crate::inbox::combined_step::CombinedStep;
 use crate::inbox::context::Context;
 use crate::service::{KeptConnection, Service};
 use crate::store::{
-    CallRow, CallState, DueLane, Error, NewAnswer, NewCall, NewStep, first_call_key,
+    CallRow, CallState, DueLane, Error, JobProgress, NewAnswer, NewCall, NewStep, first_call_key,
 };
 
 /// Maximum time for which an empty lane waits for others.
@@ -67,6 +67,7 @@ impl NewCalls {
             age: Duration::ZERO,
             lease: claims.lease(call),
             last_cause: None,
+            progress: JobProgress::default(),
         };
         let new = NewCall {
             row: row.clone(),

@@ -23,7 +23,9 @@ use crate::inbox::failure::{Failure, without_payload};
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
 use crate::service::LongRun;
-use crate::store::{CallRow, CallState, Error, FailureCode, TakenMessage};
+use crate::store::{
+    CallRow, CallState, Error, FailureCode, NO_QUEUE_KEY, QueuePosition, TakenMessage,
+};
 use crate::telemetry::metrics::CALL_DURATION;
 use crate::telemetry::spans;
 
@@ -38,6 +40,8 @@ pub(crate) struct PendingCall<'a> {
     pub(super) idempotency_key: String,
     /// What the function gets instead of the parked message.
     pub(super) replacement: Option<Box<Message>>,
+    /// Where it waits, if it is a queued or a unique job.
+    pub(super) position: Option<QueuePosition>,
 }
 
 /// A call that this instance has claimed.
@@ -90,17 +94,23 @@ impl PendingCall<'_> {
                 Err(FailedRequest::lost_claim())
             }
             result = context.service.long_runs.observe(self.as_long_run(), request) => {
-                result.map_err(|error| FailedRequest::new(error, &message.payload))
+                result.map_err(|error| FailedRequest::new(error, self.call.is_job, &message.payload))
             }
         };
         let result = result.map_err(|mut failed| {
-            failed.failure.repeats_effect = failed.may_be_sent && self.call.is_repeatable();
+            failed.failure.repeats_effect = failed.failure.cause != FailureCode::Postponed
+                && (self.call.is_job || failed.may_be_sent && self.call.is_repeatable());
+            failed.may_be_sent &= !self.call.is_job;
             failed
         });
         let outcome = match &result {
             Ok(Lookup::Found(_)) => "answered",
             Ok(Lookup::NotFound | Lookup::Failed) => "no_effect",
             Err(failed) if failed.may_be_sent => "unknown",
+            Err(failed) if self.call.is_job && failed.failure.cause == FailureCode::Postponed => {
+                "postponed"
+            }
+            Err(_) if self.call.is_job => "failed",
             Err(_) => "not_sent",
         };
         spans::outcome(&span, outcome);
@@ -109,23 +119,38 @@ impl PendingCall<'_> {
         duration.record(start.elapsed().as_secs_f64());
         match &result {
             Ok(_) => _ = ticket.succeeded(),
+            // A job that waits has not failed, so it counts for no circuit breaker.
+            Err(_) if outcome == "postponed" => {}
             Err(FailedRequest { failure, .. }) => {
                 spans::failed(&span, outcome);
                 let reason = &failure.reason;
                 let id = message.metadata.message_id;
                 debug!(parent: &span, reason, "an external call failed");
-                let text = format!("external call {name} failed: {reason} (message {id})");
+                let kind = if self.call.is_job {
+                    "job"
+                } else {
+                    "external call"
+                };
+                let text = format!("{kind} {name} failed: {reason} (message {id})");
                 context
                     .health
                     .log(Level::WARN, &format!("requests of {name}"), text);
                 context.counters.failed_attempt();
-                ticket.failed(
-                    failure,
-                    (row.attempts <= 1).then(|| message.metadata.lane()),
-                );
+                ticket.failed(failure, (row.attempts <= 1).then(|| self.source()));
             }
         }
         result
+    }
+
+    /// The failures of one source count once for the circuit breaker, so that one customer can't stop the others.
+    fn source(&self) -> String {
+        match &self.position {
+            Some(position) if position.key != NO_QUEUE_KEY => position.key.clone(),
+            Some(QueuePosition {
+                lane: Some(lane), ..
+            }) => lane.clone(),
+            _ => self.taken.message.metadata.lane(),
+        }
     }
 
     fn as_long_run(&self) -> LongRun {
@@ -158,7 +183,8 @@ impl PendingCall<'_> {
         let call = Call {
             key: claimed.row.key.to_string(),
             metadata: message.metadata.clone(),
-            attempt: self.taken.attempts.saturating_add(1),
+            attempt: self.taken.attempt(),
+            progress: claimed.row.progress.clone(),
         };
         let request = fault::with_steps(message.metadata.message_id.as_uuid(), async {
             fault::step();
@@ -227,29 +253,38 @@ impl FailedRequest {
         }
     }
 
-    fn new(error: RequestError, payload: &str) -> Self {
+    fn new(error: RequestError, is_job: bool, payload: &str) -> Self {
         let mut min_delay = Duration::ZERO;
-        let has_happened = matches!(error, RequestError::InvalidAnswer(_));
+        let has_happened = !is_job && matches!(error, RequestError::InvalidAnswer(_));
         let (may_be_sent, error) = match error {
-            RequestError::NotCalled(error) => (false, error),
+            RequestError::Plain(error) => (false, error),
+            // A timeout or a panic.
+            RequestError::Failed(error) if is_job => {
+                (false, HandlerError::transient(error.into_source()))
+            }
             RequestError::Failed(mut error) => {
                 (error, min_delay) = error.split_delay();
                 match error {
                     CallError::Permanent(_) => (false, HandlerError::permanent(error)),
-                    CallError::NotSent(_) => (false, HandlerError::transient(error)),
+                    CallError::NotSent(_) => {
+                        (false, HandlerError::transient(error).retry_after(min_delay))
+                    }
                     _ => (true, HandlerError::transient(error)),
                 }
             }
             RequestError::InvalidAnswer(error) => {
                 let cause = without_payload(&*error, payload);
-                let reason = format!(
-                    "the call happened, but its answer can't be stored: {cause}; settle the call"
-                );
+                let reason = match is_job {
+                    true => format!("the result of the job can't be stored: {cause}"),
+                    false => format!(
+                        "the call happened, but its answer can't be stored: {cause}; settle the call"
+                    ),
+                };
                 (true, HandlerError::permanent(Reason(reason)))
             }
         };
         let mut failure = Failure::of_handler(&error);
-        failure.min_delay = min_delay;
+        failure.min_delay = failure.min_delay.max(min_delay);
         failure.raises_event &= !has_happened;
         failure.reason = failure.reason_without(&[payload]);
         Self {

@@ -13,6 +13,7 @@
 //! While the claim lasts, a parked message is not due, and a redelivered one is parked. So any instance continues after a
 //! crash, as with other retries.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use futures_util::future::join3;
@@ -24,6 +25,7 @@ use super::claims::Claims;
 use super::direct::{Direct, DirectLimits, HeldDelivery};
 use super::handover::Handovers;
 use super::new_calls::NewCalls;
+use super::queue::Queue;
 use super::rate::RateLimits;
 use super::request::{CLAIMING, ClaimedCall, FailedRequest, PendingCall, STORING};
 use crate::error::error_text::{self, Reason};
@@ -53,6 +55,8 @@ pub(crate) struct ExternalCalls {
     pub(super) claims: Arc<Claims>,
     handovers: Handovers,
     pub(super) rates: RateLimits,
+    /// By the stored name of their consumer.
+    pub(crate) queues: BTreeMap<&'static str, Queue>,
     pub(super) limits: DirectLimits,
 }
 
@@ -77,6 +81,7 @@ impl ExternalCalls {
             claims: Arc::clone(claims),
             handovers: Handovers::new(attempts.context.handlers.calls().map(|call| call.name)),
             rates: RateLimits::new(&attempts.context),
+            queues: Queue::all(&attempts.context),
             limits: DirectLimits::new(&attempts.context),
         }
     }
@@ -116,13 +121,17 @@ impl ExternalCalls {
             // The attempt gets the same verdict, and finishes the message.
             return Ok(None);
         };
-        Ok(Some(PendingCall {
+        let pending = PendingCall {
+            position: handler.position(replacement.as_deref().unwrap_or(&taken.message))?,
             replacement,
             call,
             handler,
             taken,
             idempotency_key,
-        }))
+        };
+        // The attempt finds the key of a merged job.
+        let is_merged = self.merge_unique(transaction, lane, &pending).await?;
+        Ok((!is_merged).then_some(pending))
     }
 
     /// Claims the call of a parked message, makes one request and stores its result.

@@ -16,9 +16,11 @@ use super::failure::Failure;
 use super::typed::TypedOutbox;
 use crate::domain::{Message, Metadata, Tenants};
 use crate::error::problem::Problem;
-use crate::handler::{CallRegistration, HandlerRegistration, Start, StateRequirement, States};
+use crate::handler::{
+    CallRegistration, HandlerError, HandlerRegistration, Per, Start, StateRequirement, States,
+};
 use crate::saga::messages::TIMEOUT_EVENT;
-use crate::store::{ConsumerList, ConsumerNames, DueLane, Error, HandlerKey};
+use crate::store::{ConsumerList, ConsumerNames, DueLane, Error, HandlerKey, QueuePosition};
 
 /// Whether to run this handler.
 pub(crate) type Selection = Box<dyn Fn(&HandlerRegistration) -> bool + Send + Sync>;
@@ -90,13 +92,17 @@ impl Handlers {
                     typed.untyped().store.database_name(),
                 ));
             }
-            let handlers = by_event.entry(registration.event_type).or_default();
-            handlers.push(Handler {
+            let handler = Handler {
                 name: registration.consumer,
                 registration,
                 takes_slices: typed.takes_slices(registration),
                 tenants: typed.untyped().tenants,
-            });
+            };
+            problems.extend(unfit_for_queue(handler));
+            by_event
+                .entry(registration.event_type)
+                .or_default()
+                .push(handler);
         }
         // A message that one consumer has handled alone joins no batch any more.
         for handlers in by_event.values_mut() {
@@ -268,12 +274,22 @@ impl Handler {
 
     /// The idempotency key of a message. Its template can call code of the program, which can panic.
     pub(super) fn key(&self, message: &Message) -> Result<String, Failure> {
-        match catch_unwind(AssertUnwindSafe(|| {
-            self.registration.key_of(message, self.tenants)
-        })) {
-            Ok(key) => key.map_err(|error| Failure::of_handler(&error)),
-            Err(panic) => Err(Failure::of_panic(&*panic)),
-        }
+        unless_panic(|| self.registration.key_of(message, self.tenants))
+    }
+
+    /// Whether a queue chooses its jobs, or they are unique. Such jobs are always parked.
+    pub(super) fn has_positions(&self) -> bool {
+        let has = |call: &CallRegistration| {
+            call.unique.is_some() || call.is_queued(self.tenants.is_some())
+        };
+        self.registration.after.is_some_and(has)
+    }
+
+    /// Where a queued or a unique job waits. It calls code of the program, as [`key`](Self::key) does.
+    pub(super) fn position(&self, message: &Message) -> Result<Option<QueuePosition>, Failure> {
+        let call = self.registration.after.filter(|_| self.has_positions());
+        let position = |call: &CallRegistration| call.position(message, self.tenant(message));
+        call.map(|call| unless_panic(|| position(call))).transpose()
     }
 
     /// The key of a message for a batch, in which no two may be equal. `None` if it fails, or has no values.
@@ -289,6 +305,39 @@ impl Handler {
             .resolve(&message.metadata.headers, needs_tenant)
             .ok()?
     }
+}
+
+fn unless_panic<T>(code: impl FnOnce() -> Result<T, HandlerError>) -> Result<T, Failure> {
+    match catch_unwind(AssertUnwindSafe(code)) {
+        Ok(result) => result.map_err(|error| Failure::of_handler(&error)),
+        Err(panic) => Err(Failure::of_panic(&*panic)),
+    }
+}
+
+/// Returns a problem if the arguments `queue` or `unique` of a handler's call can't keep their promise.
+fn unfit_for_queue(handler: Handler) -> Option<Problem> {
+    let own = handler.registration;
+    let is_affected =
+        |call: &&CallRegistration| handler.has_positions() || call.queue.each.is_some();
+    let call = own.after.filter(is_affected)?;
+    let is_other_work = |other: &&HandlerRegistration| {
+        other.consumer == own.consumer && other.after.map(|call| call.name) != Some(call.name)
+    };
+    let lacks_tenants = matches!(call.queue.per, Per::Tenant) && handler.tenants.is_none();
+    let problem = match HandlerRegistration::all().find(is_other_work) {
+        Some(other) => format!(
+            "is queued or unique, but its consumer `{}` also has the handler `{}`; give that handler another `consumer`",
+            own.consumer, other.function
+        ),
+        None if call.unique.is_some() && !own.can_cancel() => {
+            "is `unique`, which needs the key \"{message_id}\" and no `sequence` in its handler".to_owned()
+        }
+        None if call.queue.each.is_some() && lacks_tenants => {
+            "has `per = tenant`, but the service has no tenants; call `OutboxBuilder::tenants`, or write a template".to_owned()
+        }
+        None => return None,
+    };
+    Some(at(own, format!("the job `{}` {problem}", call.function)))
 }
 
 /// Returns a problem if two handlers of a consumer accept the same version of an event.

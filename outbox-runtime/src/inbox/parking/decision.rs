@@ -73,11 +73,15 @@ pub(super) fn verdict(
     taken: Option<&TakenMessage>,
 ) -> RetryVerdict {
     let is_permanent = failure.kind == FailureKind::Permanent;
-    let attempt = taken.map_or(1, |taken| taken.attempts.saturating_add(1));
+    let attempt = taken.map_or(1, TakenMessage::attempt);
     let failing_for = taken.map_or(Duration::ZERO, |taken| taken.failing_for);
     let retry_after = match failure.cause {
         cause if cause.leaves_lane() => None,
         FailureCode::Crash => None,
+        FailureCode::Postponed => policy
+            .without_max_attempts()
+            .retry_after(false, attempt, failing_for, backoff)
+            .and(Some(failure.min_delay)),
         FailureCode::AfterSuspects => Some(SUSPECT_DELAY),
         FailureCode::BehindFirst => Some(backoff.delay(attempt)),
         _ => policy.retry_after(is_permanent, attempt, failing_for, backoff),
@@ -139,6 +143,7 @@ mod tests {
             call_id: None,
             answer: None,
             may_reuse_key: false,
+            was_postponed: false,
             message: message(),
         }
     }
@@ -192,6 +197,21 @@ mod tests {
         let waits = Failure::of_runtime(FailureCode::AfterSuspects, "waits");
         let verdict = decide(&waits, Some(&taken(5, None)));
         assert_eq!(verdict, RetryVerdict::RetryAfter(SUSPECT_DELAY));
+    }
+
+    #[test]
+    fn only_the_maximum_age_ends_postponements() {
+        let minute = Duration::from_mins(1);
+        let waits = Failure::of_handler(&HandlerError::transient("busy").retry_after(minute));
+        let mut message = taken(1, None);
+        assert_eq!(
+            decide(&waits, Some(&message)),
+            RetryVerdict::RetryAfter(minute)
+        );
+        message.was_postponed = true;
+        assert_ne!(decide(&transient(), Some(&message)), RetryVerdict::Dead);
+        message.failing_for = Duration::from_hours(24);
+        assert_eq!(decide(&waits, Some(&message)), RetryVerdict::Dead);
     }
 
     /// The times of the requests for a message whose results stay unknown, until it is dead.

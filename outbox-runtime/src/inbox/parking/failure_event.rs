@@ -1,10 +1,9 @@
-//! Raises the failure event of a handler in the transaction that makes its message a dead letter.
+//! Finishes a message with the event of its handler's `final_failure`, in the transaction that would make it a dead letter.
 //!
-//! Others compensate on the event, so the message must have had no effect. The event has no aggregate, so it waits in no
-//! lane behind the dead letter. If it can't be built or is refused, the dead letter commits without it.
+//! Others compensate on the event, so the message must have had no effect, except that of a call with `repeat`. If the event
+//! can't be built or is refused, the dead letter commits without it.
 //!
-//! With `final_failure`, that transaction also discards the message. Its inbox row makes a redelivery a duplicate in each
-//! release.
+//! That transaction also discards the message. Its inbox row makes a redelivery a duplicate in each release.
 
 use std::error::Error as StdError;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -83,7 +82,7 @@ impl Parking {
         let raised = written.as_ref().filter(|(_, events)| events.is_ok());
         let row = FailureRow {
             event_type: raised.map(|&(name, _)| name.to_owned()),
-            is_final: raised.is_some() && handler.registration.has_final_failure(),
+            is_final: raised.is_some(),
             may_repeat: dead.may_repeat(handler),
         };
         // The row of an earlier failure may say that the call may be repeated.
@@ -104,9 +103,7 @@ impl Parking {
             Some((name, Ok(events))) => {
                 context.service.signal(Signal::Events);
                 context.service.metrics().add(&EVENTS, &[], events);
-                if row.is_final {
-                    self.count_final_failure(&dead, handler, name);
-                }
+                self.count_final_failure(&dead, handler, name);
             }
             Some((name, Err(reason))) => {
                 let topic = format!(
@@ -138,7 +135,7 @@ impl Parking {
         context.health.log(Level::WARN, &topic, text);
     }
 
-    /// Writes the event, and the inbox row of a final failure. Returns the number of new events.
+    /// Writes the event, and the inbox row. Returns the number of new events.
     async fn raise(
         &self,
         transaction: &mut WriteTransaction,
@@ -150,11 +147,6 @@ impl Parking {
             Ok(built) => built,
             Err(reason) => return Ok(Err(reason)),
         };
-        if !handler.registration.has_final_failure() {
-            return self
-                .write_event(transaction, &cause, &*event, &dead.message.payload)
-                .await;
-        }
         let store = self.context.store();
         let key = handler.key(dead.message);
         let Ok(key) = key else {
@@ -190,7 +182,7 @@ impl Parking {
         let message = dead.message;
         let registration = handler.registration;
         let is_over = dead.call.is_some_and(|row| row.state == CallState::NotSent)
-            || dead.may_repeat(handler) && registration.has_final_failure();
+            || registration.has_repeatable_call();
         if registration.after.is_some() && !is_over {
             return Err("its external call may have had its effect".to_owned());
         }
@@ -214,8 +206,11 @@ impl Parking {
             .headers
             .insert(CHAIN_HEADER.to_owned(), chain.into_header());
         let describe = |error: &(dyn StdError + 'static)| without_payload(error, &message.payload);
+        let error = dead.failure.reason_without(&[&message.payload]);
         let built = catch_unwind(AssertUnwindSafe(|| {
-            let event = event.build(message).map_err(|error| describe(&error))?;
+            let event = event
+                .build(message, &error)
+                .map_err(|error| describe(&error))?;
             // Encoding runs code of the user too.
             EncodedEvent::new(&*event).map_err(|error| describe(&error))?;
             Ok((event, cause))

@@ -22,7 +22,7 @@ use crate::fault::Point;
 use crate::service::{WriteTransaction, fault_point, store_write};
 use crate::store::{
     CallRow, DueLane, Error, FailedRetry, MessageToPark, ParkReason, ParkResult, ParkedFailure,
-    Signal, TakeResult, TakenMessage, own_lane,
+    QueuePosition, Signal, TakeResult, TakenMessage, own_lane,
 };
 
 const PARKING: &str = "parking a message";
@@ -109,10 +109,16 @@ impl Parking {
         let connections = &self.context.connections;
         let park = |all: Vec<(Handler, String, Message, ParkReason)>| async move {
             fault_point(Point::BeforePark, Error::database(PARKING)).await?;
-            let all =
-                Vec::from_iter(all.iter().map(|(handler, key, message, reason)| {
-                    untried(*handler, key, message, *reason)
-                }));
+            let positions = all
+                .iter()
+                .map(|(handler, _, message, _)| position_of(*handler, message));
+            let positions = Vec::from_iter(positions);
+            let all = Vec::from_iter(all.iter().zip(&positions).map(
+                |((handler, key, message, reason), position)| MessageToPark {
+                    position: position.as_ref(),
+                    ..untried(*handler, key, message, *reason)
+                },
+            ));
             let Some(_permit) = connections.acquire(&self.context.stop).await else {
                 return Ok(Vec::new());
             };
@@ -192,9 +198,12 @@ impl Parking {
             .failure
             .is_some_and(|failure| needs_own_lane(policy, metadata, failure));
         let lane = is_alone.then(|| own_lane(metadata.message_id));
+        let handler = self.keyed(to_park).map(|one| one.handler);
+        let position = handler.and_then(|one| position_of(one, to_park.message));
         let to_park = MessageToPark {
             lane: to_park.lane.or(lane.as_deref()),
-            call: self.keyed(to_park).and_then(|one| call_of(one.handler)),
+            call: handler.and_then(call_of),
+            position: position.as_ref(),
             ..to_park
         };
         let store = context.store();
@@ -247,7 +256,10 @@ impl Parking {
             replay_id: failure.replay_id.clone(),
             ..ParkedFailure::dead(failure.cause, failure.reason_without(&[&message.payload]))
         };
-        match verdict(options.policy(consumer), options.backoff, failure, taken) {
+        let policy = self
+            .context
+            .retry_policy(consumer, &message.metadata, taken);
+        match verdict(policy, options.backoff, failure, taken) {
             RetryVerdict::RetryAfter(delay) => parked.retry_after = Some(delay),
             RetryVerdict::WaitForRelease => {
                 parked.failed_release = Some(self.context.release().await.to_owned());
@@ -273,6 +285,7 @@ impl Parking {
         FailedRetry {
             id: taken.id,
             attempts: taken.attempts,
+            attempt: taken.attempt(),
             own_lane: next_lane(policy, metadata, &lane.lane, &parked),
             failure: parked,
         }
@@ -421,6 +434,11 @@ impl Parking {
 
 fn call_of(handler: Handler) -> Option<&'static str> {
     handler.registration.after.map(|call| call.name)
+}
+
+/// If it fails, the job waits without a key, and its attempt reports the failure.
+fn position_of(handler: Handler, message: &Message) -> Option<QueuePosition> {
+    handler.position(message).ok().flatten()
 }
 
 fn untried<'a>(

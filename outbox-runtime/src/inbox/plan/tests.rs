@@ -14,17 +14,15 @@ const USUAL: Facts = Facts {
 };
 
 const fn needed(slot: Slot) -> CallStep {
-    CallStep::Needed {
-        has_rate_limit: false,
-        slot,
-    }
+    CallStep::Needed { limit: None, slot }
 }
 
 /// Each combination of the facts.
 fn all_facts() -> impl Iterator<Item = Facts> {
     let mut calls = vec![CallStep::None, CallStep::Answered];
-    for bits in 0..8 {
-        let [first, second, has_rate_limit] = [0, 1, 2].map(|bit| bits >> bit & 1 == 1);
+    for bits in 0..12_usize {
+        let [first, second] = [0, 1].map(|bit| bits >> bit & 1 == 1);
+        let limit = [None, Some(ParkReason::RateLimit), Some(ParkReason::Queue)][bits / 4];
         let slots = [
             Slot::Unasked,
             Slot::Busy {
@@ -36,10 +34,7 @@ fn all_facts() -> impl Iterator<Item = Facts> {
                 has_room: second,
             },
         ];
-        calls.extend(slots.map(|slot| CallStep::Needed {
-            has_rate_limit,
-            slot,
-        }));
+        calls.extend(slots.map(|slot| CallStep::Needed { limit, slot }));
         calls.push(CallStep::Storing {
             is_handler_empty: first,
         });
@@ -78,7 +73,7 @@ fn no_way_skips_what_a_message_needs() {
             !(facts.needs_precheck && lacks_transaction),
             "{way:?} for {facts:?}"
         );
-        if let CallStep::Needed { has_rate_limit, .. } = facts.call {
+        if let CallStep::Needed { limit, .. } = facts.call {
             let runs_handler =
                 matches!(way, Way::Alone | Way::Batch | Way::Shared | Way::WithAnswer);
             let uses_statement = matches!(
@@ -88,7 +83,7 @@ fn no_way_skips_what_a_message_needs() {
                         shares_statement: true
                     }
             );
-            let needs_transaction = has_rate_limit || !facts.has_call_statement;
+            let needs_transaction = limit.is_some() || !facts.has_call_statement;
             assert!(!runs_handler, "{way:?} for {facts:?}");
             assert!(
                 !(needs_transaction && uses_statement),

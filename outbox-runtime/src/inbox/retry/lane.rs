@@ -73,6 +73,8 @@ impl LaneRetries {
         let admission = &self.attempts.admission;
         let mut conflicts = 0;
         let mut is_successor = false;
+        let queue = self.calls.queues.get(&*lane.consumer);
+        let mut has_had_turn = false;
         // Most lanes of a burst have one message.
         let mut is_last = lane.is_untried && lane_after(&lane.lane).is_none();
         loop {
@@ -127,9 +129,21 @@ impl LaneRetries {
                 Next::Repeat(delay) => sleep(delay).await,
                 // A dead connection does not cancel it, because its answer would be lost.
                 Next::Call(call) => {
+                    // A task has one turn. Otherwise, one aggregate could keep its slot.
+                    let is_next_job = mem::replace(&mut has_had_turn, true);
+                    if queue.is_some() && (is_next_job || !call.was_chosen_as(&lane)) {
+                        call.enter_queue(&self.context, &lane).await?;
+                        match is_next_job {
+                            true => return Ok(()),
+                            // A program that can't read it may have it again, so it is not entered again at once.
+                            false => break,
+                        }
+                    }
                     #[cfg(feature = "testing")]
                     let _running = service.fault_plan.start_call();
                     match Box::pin(self.calls.make_parked(&lane, call, work)).await? {
+                        // If a limit has refused it, the next probe would follow at once.
+                        Sent::Failed if queue.is_some() && probe.is_some() => break,
                         Sent::Failed => return Ok(()),
                         Sent::Finished
                             if mem::take(&mut is_last) && self.remove_together(&lane).await =>
@@ -142,6 +156,10 @@ impl LaneRetries {
                 Next::Busy => break,
                 Next::Stop => return Ok(()),
             }
+        }
+        if let Some(queue) = queue {
+            queue.free_slot(&lane);
+            self.context.parked.notify_one();
         }
         self.wait_for_others().await;
         Ok(())
@@ -203,6 +221,14 @@ impl LaneRetries {
                         }
                         Err(failure) => failure,
                     }
+                }
+                Ok(Some(call))
+                    if self
+                        .calls
+                        .move_unique(&mut transaction, lane, &call)
+                        .await? =>
+                {
+                    return transaction.commit().await.map(|()| Next::Continue);
                 }
                 Ok(Some(call)) => return transaction.rollback().await.map(|()| Next::Call(call)),
                 Err(failure) => transaction.rollback().await.map(|()| failure)?,

@@ -1,4 +1,4 @@
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::future::pending;
 use std::panic::resume_unwind;
 use std::sync::Arc;
@@ -39,6 +39,11 @@ impl RunningLanes {
     pub(super) fn consumers(&self) -> impl Iterator<Item = &str> {
         let running = self.lanes.iter().filter(|(_, lanes)| !lanes.is_empty());
         running.map(|(consumer, _)| consumer.as_str())
+    }
+
+    pub(super) fn of(&self, consumer: &str) -> BTreeSet<String> {
+        let lanes = self.lanes.get(consumer).into_iter().flat_map(HashMap::keys);
+        lanes.cloned().collect()
     }
 
     pub(super) fn contains(&self, due: &DueLane) -> bool {

@@ -23,6 +23,8 @@ const MIN_LANES: usize = 100;
 const MANY_LANES: usize = 500;
 /// The number of lanes among which the newest events are searched.
 const COMPARED_LANES: usize = 10_000;
+/// The number of lanes of a queue that one query takes over from another program or release.
+const UNQUEUED_LANES: usize = 8;
 /// Time between two queries while each consumer with running lanes has enough of them. Otherwise, each message that is
 /// parked or finished would cause a query, only for the other consumers.
 const BUSY_INTERVAL: Duration = Duration::from_millis(50);
@@ -34,6 +36,7 @@ const BUSY_INTERVAL: Duration = Duration::from_millis(50);
 pub(crate) struct RetryTask {
     context: Arc<Context>,
     attempts: Arc<Attempts>,
+    calls: Arc<ExternalCalls>,
     filter: FilterObserver,
     signals: watch::Receiver<u64>,
     /// The consumers that run here.
@@ -41,7 +44,7 @@ pub(crate) struct RetryTask {
     /// Signals that the parked messages have changed.
     recount: Arc<Notify>,
     /// The messages that this program can read.
-    readable: Vec<(&'static str, &'static str, u32)>,
+    readable: Arc<[(&'static str, &'static str, u32)]>,
     running: RunningLanes,
     /// Maximum number of running lanes of a consumer, at least twice the concurrency.
     max_lanes: usize,
@@ -69,6 +72,10 @@ impl Task for RetryTask {
         self.attempts.caller.loops.forget_ended();
         if self.running.collect()? {
             self.recount.notify_one();
+        }
+        for (consumer, queue) in &self.calls.queues {
+            let running = self.running.of(consumer);
+            queue.keep_running(|lane| running.contains(lane));
         }
         let (at, consumers) = &self.last_query;
         let rest = BUSY_INTERVAL.saturating_sub(at.elapsed());
@@ -119,11 +126,12 @@ impl RetryTask {
         Self {
             context: Arc::clone(context),
             attempts: Arc::clone(attempts),
+            calls: Arc::clone(external),
             filter,
             signals: context.service.signals.subscribe(Signal::Parked),
             consumers: handlers.consumer_names(),
             recount: Arc::clone(&count.changed),
-            readable: handlers.readable(),
+            readable: handlers.readable().into(),
             running: RunningLanes::new(LaneRetries::new(attempts, external)),
             max_lanes: in_batches.clamp(MIN_LANES, MANY_LANES).max(alone),
             last_query: (Instant::now(), Vec::new()),
@@ -132,7 +140,10 @@ impl RetryTask {
 
     /// With more running lanes, some tasks would wait for others.
     fn has_enough_lanes(&self, consumer: &str) -> bool {
-        self.running.count(consumer) > self.max_lanes / 2
+        match self.calls.queues.get(consumer) {
+            Some(queue) => queue.free_slots() == 0,
+            None => self.running.count(consumer) > self.max_lanes / 2,
+        }
     }
 
     /// Starts to retry the lanes that are due. Returns the time until the next one can be.
@@ -145,9 +156,11 @@ impl RetryTask {
         let mut consumers = Vec::new();
         let mut with_newest = Vec::new();
         let mut compared = MANY_LANES;
+        let mut queued = Vec::new();
         for consumer in self.consumers.iter().copied().chain(ended) {
             match admission.circuits.get(consumer).map(|all| all.search()) {
                 _ if admission.parks_all(consumer) => {}
+                _ if self.has_closed_queue(consumer) => queued.push(consumer),
                 Some(Search::NotFor(time)) => wait = wait.min(time),
                 Some(Search::BothEnds) => with_newest.push(consumer),
                 Some(Search::NewestEvents) => {
@@ -162,6 +175,7 @@ impl RetryTask {
         // The failed messages of the others may not be parked yet.
         let mut idle = with_newest.clone();
         idle.retain(|consumer| context.gates.is_idle(consumer));
+        let readable = Arc::clone(&self.readable);
         let request = LaneRequest {
             consumers: &consumers,
             most: self.max_lanes.max(if with_newest.is_empty() {
@@ -171,24 +185,74 @@ impl RetryTask {
             }),
             with_newest: &with_newest,
             compared,
-            readable: &self.readable,
+            readable: &readable,
             release: context.release.get().map(String::as_str),
             ended: &known.ended,
         };
-        let mut lanes = store_read!(
-            context.service,
-            "querying parked messages",
-            due_lanes(request)
-        )?;
-        if lanes.iter().any(|lane| lane.failed_release.is_some()) {
-            let own = context.release().await;
-            lanes.retain(|lane| lane.failed_release.as_deref() != Some(own));
-        }
-        for consumer in consumers {
+        let mut lanes = self.due_lanes(request).await?;
+        for &consumer in &consumers {
             let own = lanes.extract_if(.., |lane| lane.consumer == consumer);
             wait = wait.min(self.start(consumer, own, idle.contains(&consumer)));
         }
+        for consumer in queued {
+            wait = wait.min(self.start_queued(consumer, request).await?);
+        }
         Ok(wait)
+    }
+
+    async fn due_lanes(&self, request: LaneRequest<'_>) -> Result<Vec<DueLane>, Error> {
+        let service = &self.context.service;
+        let mut lanes = store_read!(service, "querying parked messages", due_lanes(request))?;
+        if lanes.iter().any(|lane| lane.failed_release.is_some()) {
+            let own = self.context.release().await;
+            lanes.retain(|lane| lane.failed_release.as_deref() != Some(own));
+        }
+        Ok(lanes)
+    }
+
+    /// Whether a queue chooses the lanes of a consumer. While a circuit is open, that chooses its probes instead.
+    fn has_closed_queue(&self, consumer: &str) -> bool {
+        let circuits = self.attempts.admission.circuits.get(consumer);
+        let queue = self.calls.queues.get(consumer).zip(circuits);
+        queue.is_some_and(|(queue, circuits)| !circuits.stops(Some(queue.call_name())))
+    }
+
+    /// Starts the lanes that the queue of a consumer chooses. Returns the time until more can start.
+    async fn start_queued(
+        &mut self,
+        consumer: &str,
+        request: LaneRequest<'_>,
+    ) -> Result<Duration, Error> {
+        let calls = Arc::clone(&self.calls);
+        let Some(queue) = calls
+            .queues
+            .get(consumer)
+            .filter(|queue| queue.free_slots() > 0)
+        else {
+            return Ok(Duration::MAX);
+        };
+        let request = LaneRequest {
+            consumers: &[consumer],
+            most: UNQUEUED_LANES,
+            with_newest: &[],
+            ..request
+        };
+        let mut lanes = self.due_lanes(request).await?;
+        if lanes.is_empty() {
+            return Ok(Duration::MAX);
+        }
+        // These only get their keys, and need no slot.
+        lanes.retain(|lane| lane.needs_program && !self.running.contains(lane));
+        let service = &self.context.service;
+        let mut connection = service.connection().await?;
+        let choice = queue.choose(&service.store, &mut *connection, self.running.of(consumer));
+        let choice = choice
+            .await
+            .map_err(Error::database("choosing the next jobs of a queue"))?;
+        for lane in lanes.into_iter().chain(choice.lanes) {
+            self.running.start(lane, None, false);
+        }
+        Ok(choice.wait)
     }
 
     /// Starts the lanes of a consumer that its circuits select. Returns the time until the next lane or probe is due.

@@ -26,7 +26,7 @@ pub enum NextStep {
     Retrying,
     /// It is finished, or is in progress.
     Nothing,
-    /// Its failure event was raised. Discard it when the service has reacted. A requeue would run it in spite of that.
+    /// Version 0.1.28 or an earlier one has raised its failure event. Discard it when the service has reacted. A requeue would run it in spite of that.
     DiscardAfterFailureEvent,
     /// It waits for the rate limit of its external call until this time. If the limit was removed, requeue it.
     WaitsForRate(OffsetDateTime),

@@ -23,14 +23,16 @@ pub struct ConsumerStatus {
     pub per_second: f64,
     /// How long its oldest unhandled message has waited, at the broker or parked.
     ///
-    /// It leaves out dead letters and what waits behind them, pauses, jobs that are on time, and early messages of sagas
-    /// and streams. If the consumer can't receive its messages, it is the time without progress.
+    /// It leaves out dead letters and what waits behind them, pauses, jobs that are on time or wait for the `each` or
+    /// the rate limit of their queue, and early messages of sagas and streams. If the consumer can't receive its messages,
+    /// it is the time without progress.
     pub delay: Duration,
     /// Its events that wait in the service's own outbox, if it is behind with a
     /// [`DatabaseBroker`](crate::broker::DatabaseBroker).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub backlog: Option<ConsumerBacklog>,
-    /// Its jobs that wait for a slot, if its delay is at least 5 seconds.
+    /// Its jobs that wait for a slot, if its delay is at least 5 seconds. With a `queue`, it is set while
+    /// any job runs or waits.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub job_queue: Option<JobQueue>,
     /// The time for one message at its rate of the last minute.
@@ -64,7 +66,8 @@ pub struct ParkedCounts {
     /// Retrying messages with at least three failed attempts.
     pub failing: u64,
     /// Messages that have been due, or have waited for a program that reads them, for more than a minute. 0 while
-    /// the consumer is paused. Due ones don't count while it handles a message a second.
+    /// the consumer is paused. Due ones don't count while it handles a message a second, or while they wait for the
+    /// `each` or the rate limit of their queue.
     pub stalled: u64,
 }
 

@@ -32,7 +32,7 @@ pub use consumer_activity::ConsumerActivity;
 pub use consumers::{ConsumerStatus, HandlerState, HandlerStatus, ParkedCounts};
 pub use events::{EventCursor, EventDetails, EventFilter, EventPage, EventSummary, SearchLimit};
 pub use finding::Finding;
-pub use job_queues::JobQueue;
+pub use job_queues::{JobQueue, QueueKey};
 pub use jobs::RateQueue;
 pub use known_names::{KnownNames, NameKind};
 pub use pause::Pause;

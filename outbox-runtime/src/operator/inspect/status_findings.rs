@@ -287,7 +287,8 @@ impl Status {
             ParkedCounts { failing: 1.., .. } => ("failing", parked.failing, "fail repeatedly"),
             ParkedCounts { stalled: 1.., .. } => {
                 let consumer = self.consumers.iter().find(|one| one.name == whose);
-                if let Some(queue) = consumer.and_then(|one| one.job_queue.as_ref()) {
+                let queue = consumer.and_then(|one| one.job_queue.as_ref());
+                if let Some(queue) = queue.filter(|queue| queue.running > 0) {
                     let problem = format!("{whose}: {queue}");
                     return Some(Finding::warning("stalled", problem, queue.remedy()));
                 }

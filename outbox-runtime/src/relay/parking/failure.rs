@@ -48,6 +48,7 @@ impl Parking {
             self.result(&key, first.epoch).failed = Some(FailedRetry {
                 id,
                 attempts: first.attempts.failed,
+                attempt: first.attempts.failed.saturating_add(1),
                 failure,
                 own_lane: own_lane.map(|own| own.lane.to_string()),
             });

@@ -1,5 +1,5 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-pub(in crate::store) const OBJECTS: [&str; 57] = [
+pub(in crate::store) const OBJECTS: [&str; 59] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
@@ -30,6 +30,8 @@ pub(in crate::store) const OBJECTS: [&str; 57] = [
     "inbox_call",
     "inbox_rate",
     "inbox_rate_turn",
+    "inbox_place",
+    "outbox_job",
     "inbox_running",
     "inbox_failure",
     "inbox_cancellation",
@@ -61,7 +63,11 @@ pub(in crate::store) const OBJECTS: [&str; 57] = [
 ];
 
 /// The indexes. `CREATE INDEX` does not allow a schema before their names.
-const INDEXES: [&str; 39] = [
+const INDEXES: [&str; 43] = [
+    "outbox_job_owner",
+    "outbox_job_open",
+    "outbox_job_closed",
+    "outbox_parked_lane_queue",
     "inbox_cancellation_until",
     "outbox_message_business_key",
     "outbox_scheduled_due",

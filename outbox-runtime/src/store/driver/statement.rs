@@ -42,6 +42,8 @@ statements! {
     cancel_begin cancel_call cancel_finish cancel_limit cancel_lock cancel_read cancel_remove cancel_unlimit
     inbox_later unannounced_add unannounced_read unannounced_remove
     handlers_differ handlers_store job_events job_events_without_key job_lock_running job_states
+    owned_add owned_close owned_details owned_ended owned_expire owned_hurry_lane owned_hurry_scheduled owned_list
+    owned_list_open owned_remove
     #[cfg(feature = "sequences")] sequence_advance
     #[cfg(feature = "sequences")] sequence_early
     #[cfg(feature = "sequences")] sequence_list
@@ -55,7 +57,7 @@ statements! {
     flow_receipts flow_subscriptions other_outboxes parked_cause_ids parked_headers payload_page recurring_headers recurring_payloads
     recurring_samples republish_copy republish_find republish_range server_info service_name status_instances
     status_rates status_shards tenancy_read tenancy_store tenant_has_keys tenant_plain_keys tenant_recent tenant_rows tenant_schedules
-    service_used status_job_queue status_job_time waiting_samples
+    service_used status_job_queue status_job_time status_queue_keys waiting_samples
     // log/sql/
     backlog event_last_id inbox_missing inbox_times incident_close incident_open incident_read incident_see
     log_doubtful log_rewind log_state log_trimmed subscribers_end subscribers_read subscribers_record
@@ -93,6 +95,8 @@ statements! {
     recurring_declared recurring_mark recurring_remove_omitted
     rate_lock rate_update rate_wait turn_add turn_exists turn_find turn_gap turn_last turn_next turn_queues
     turn_remove turn_wake
+    queue_keys queue_lanes queue_move queue_next queue_place_expire
+    queue_place_add queue_place_remove queue_places unique_begin unique_covered unique_merge
 }
 
 #[allow(

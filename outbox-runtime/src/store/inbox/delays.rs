@@ -7,10 +7,12 @@ use uuid::Uuid;
 
 use crate::store::driver::millis::{delay_millis, from_millis};
 use crate::store::driver::query::queries;
-use crate::store::{ConsumerList, RunningMessage, Session, SqlResult, Store, Value, own_lane};
+use crate::store::{
+    ConsumerList, QueueLimits, RunningMessage, Session, SqlResult, Store, Value, own_lane,
+};
 
-/// A longer delay is checked for a rate limit. So a consumer that keeps up costs no further statements.
-const RATE_CHECK_MILLIS: i64 = 10_000;
+/// A longer delay is checked for the limits of rates and queues. So a consumer that keeps up costs no further statements.
+const LIMIT_CHECK_MILLIS: i64 = 10_000;
 
 /// Delays. Consumers have their stored names.
 impl Store {
@@ -76,21 +78,34 @@ impl Store {
             .iter()
             .filter(|one| one.is_on_time && one.consumer == consumer);
         let jobs = Vec::from_iter(jobs.map(|one| one.message_id.as_uuid()));
-        let query = |has_rate: bool| {
+        let query = |has_turns: bool| {
             self.sql
                 .delay_parked
                 .bind(consumer)
                 .bind(name)
                 .bind(&lane_prefix)
-                .bind(has_rate)
+                .bind(has_turns)
                 .bind(jobs.as_slice())
         };
-        let mut millis: Option<i64> = query(false).one(connection).await?;
-        if may_have_rate
-            && millis > Some(RATE_CHECK_MILLIS)
-            && self.has_turns(connection, consumer).await?
-        {
-            millis = query(true).one(connection).await?;
+        let none: &[String] = &[];
+        let unlimited = query(false).bind(none).bind(false).bind(none);
+        let mut millis: Option<i64> = unlimited.one(connection).await?;
+        if millis > Some(LIMIT_CHECK_MILLIS) {
+            let has_turns = may_have_rate && self.has_turns(connection, consumer).await?;
+            // Without a worker, no limit is the cause.
+            let has_worker =
+                (list.current()).any(|one| one.is_running && one.key.consumer == consumer);
+            let limits = match has_worker {
+                true => self.queue_limits(connection, consumer).await?,
+                false => QueueLimits::default(),
+            };
+            if has_turns || !limits.is_empty() {
+                let others = self.lanes_of_other_keys(connection, consumer, &limits);
+                let others = others.await?;
+                let limited = query(has_turns).bind(limits.full_keys.as_slice());
+                let limited = limited.bind(limits.has_rate).bind(others.as_slice());
+                millis = limited.one(connection).await?;
+            }
         }
         Ok(from_millis(millis.unwrap_or_default()))
     }

@@ -34,7 +34,7 @@ pub(crate) struct JobRow {
     /// Whether an instance with the role for its message has a valid lease.
     pub(crate) has_worker: bool,
     pub(crate) may_have_open_circuit: bool,
-    /// Whether other jobs of its consumer run.
+    /// Whether other jobs of its consumer run, or its queue key has just reached its limit.
     pub(crate) is_consumer_busy: bool,
     /// It comes from the list of consumers.
     pub(crate) is_paused: bool,
@@ -54,6 +54,7 @@ pub(crate) struct LaneFacts {
     /// Whether it has been due for more than a minute.
     pub(crate) is_overdue: bool,
     pub(crate) waits_for_rate: bool,
+    pub(crate) queue_key: Option<String>,
 }
 
 /// The call and the handler of the first job of the lane, or of the job itself if it is not parked.
@@ -101,6 +102,7 @@ impl FromRow for JobRow {
                 is_due_later: flag(row)?,
                 is_overdue: flag(row)?,
                 waits_for_rate: flag(row)?,
+                queue_key: row.read()?,
             },
             run: RunFacts {
                 is_claimed: flag(row)?,

@@ -1,6 +1,7 @@
 //! The statements for the states and cancellations of jobs. `jobs/` explains them.
 
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::time::Duration;
 
 use uuid::Uuid;
@@ -8,8 +9,8 @@ use uuid::Uuid;
 use crate::domain::Content;
 use crate::store::driver::millis::from_millis;
 use crate::store::{
-    AwaitedMessage, ConsumerList, JobRow, ParkedId, REPEATED_KEY, Session, SqlResult, Store, Value,
-    unless_denied,
+    AwaitedMessage, ConsumerList, JobRow, NO_QUEUE_KEY, ParkReason, ParkedId, QueueLimits,
+    REPEATED_KEY, Session, SqlResult, Store, Value, unless_denied,
 };
 
 /// The job whose facts to read.
@@ -102,10 +103,26 @@ impl Store {
             true => unless_denied(self.rates(connection).await)?,
             false => Default::default(),
         };
+        let mut limits = BTreeMap::<&str, QueueLimits>::new();
         for (row, job) in rows.iter_mut().zip(jobs) {
             row.is_paused = list.pause_of(job.consumer).is_some();
             row.is_consumer_busy |=
                 row.lane.is_overdue && rates.of(Some(job.consumer)).is_working();
+            let Some(key) = &row.lane.queue_key else {
+                continue;
+            };
+            let is_queued = key != NO_QUEUE_KEY || row.park_reason == Some(ParkReason::Queue);
+            if !is_queued && !row.lane.is_overdue {
+                continue;
+            }
+            let limits = match limits.entry(job.consumer) {
+                Entry::Occupied(known) => known.into_mut(),
+                Entry::Vacant(new) => {
+                    new.insert(self.queue_limits(connection, job.consumer).await?)
+                }
+            };
+            row.lane.waits_for_rate |= limits.has_rate && !row.lane.is_due_later;
+            row.is_consumer_busy |= limits.is_full(key);
         }
         Ok(rows)
     }

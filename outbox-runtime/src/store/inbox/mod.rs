@@ -7,6 +7,7 @@ pub(super) mod job_row;
 pub(super) mod jobs;
 pub(super) mod moves;
 pub(super) mod outcomes;
+pub(super) mod owned;
 pub(super) mod pauses;
 mod replays;
 pub(super) mod reservations;

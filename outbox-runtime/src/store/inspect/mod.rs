@@ -5,6 +5,7 @@ pub(super) mod event_lookup;
 pub(super) mod flow;
 pub(crate) mod payloads;
 pub(super) mod positions;
+pub(super) mod queue_limits;
 pub(super) mod republish;
 pub(super) mod status;
 mod tenants;

@@ -2,6 +2,7 @@ use std::time::Duration;
 
 use uuid::Uuid;
 
+use crate::store::driver::millis::MAX_DELAY;
 use crate::store::driver::query::queries;
 use crate::store::driver::row::from_row;
 use crate::store::upkeep::migration::creating_sql;
@@ -141,18 +142,37 @@ impl Store {
 
     /// Returns the busiest call of a consumer, its running requests, the due messages up to `most`, and the milliseconds
     /// that a request usually takes. `longest` is the time for which the oldest request has been running.
+    ///
+    /// In a `queue`, the messages that are due later count too, as do those behind a running job of their lane.
     pub(crate) async fn job_queue(
         &self,
         connection: &mut dyn Session,
         consumer: &str,
         most: u32,
         longest: Duration,
+        is_queue: bool,
     ) -> SqlResult<(Option<String>, i64, i64, Option<i64>)> {
+        let due_within = if is_queue { MAX_DELAY } else { Duration::ZERO };
         let queue = self.sql.status_job_queue.bind(consumer).bind(most);
+        let queue = queue.bind(due_within).bind(None::<&str>);
         let (call, running, due): (Option<String>, _, _) = queue.one(connection).await?;
         let time = self.sql.status_job_time.bind(&call);
         let millis = time.bind(delay_millis(longest)).one(connection).await?;
         Ok((call, running, due, millis))
+    }
+
+    /// The waiting jobs of a queue key, up to `most`.
+    pub(crate) async fn waiting_of_key(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+        key: &str,
+        most: u32,
+    ) -> SqlResult<u64> {
+        let query = self.sql.status_job_queue.bind(consumer).bind(most);
+        let query = query.bind(Duration::ZERO).bind(key);
+        let (_, _, waiting): (Option<String>, u64, u64) = query.one(connection).await?;
+        Ok(waiting)
     }
 
     /// Checks the server's settings, and the privileges on those `objects` that exist.

@@ -140,7 +140,7 @@ impl ParkingStore for MySql {
     ) -> SqlResult<TakeResult> {
         let query = store.own.parked_take.bind(consumer).bind(lane);
         match query.rows::<Self>(connection).await?.first() {
-            Some(row) => into_take_result(decode(row)?, || reading::read_columns(row, 8)),
+            Some(row) => into_take_result(decode(row)?, || reading::read_columns(row, 9)),
             None => Ok(TakeResult::Busy),
         }
     }
@@ -164,6 +164,7 @@ impl ParkingStore for MySql {
                 .bind_attempt(query)
                 .bind(failure.cause_id())
                 .bind(ATTEMPTS_KEPT)
+                .bind(one.attempt)
                 .has_rows(connection)
                 .await?
             {

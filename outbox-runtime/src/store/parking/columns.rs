@@ -17,6 +17,7 @@ use super::requests::{
 };
 use crate::domain::Shard;
 use crate::error::error_text::Reason;
+use crate::store::NO_QUEUE_KEY;
 use crate::store::commit::write::headers_json;
 use crate::store::driver::millis::from_millis;
 use crate::store::driver::query::Query;
@@ -25,6 +26,8 @@ use crate::store::log::stored_message::{LogContent, StoredMessage};
 /// The columns of a parked message that are converted.
 pub(in crate::store) struct ParkedColumns<'a> {
     pub(in crate::store) lane: String,
+    pub(in crate::store) queue_key: &'a str,
+    pub(in crate::store) queue_rank: i64,
     /// What the lane waits for if this message is the first.
     pub(in crate::store) waits_for: &'static str,
     /// Empty for a message that waits for another program.
@@ -44,10 +47,16 @@ impl<'a> ParkedColumns<'a> {
             None if to_park.waits_for_program => ("program", Some("")),
             None => ("retry", None),
         };
+        let position = to_park.position;
         Self {
+            queue_key: position.map_or(NO_QUEUE_KEY, |one| &one.key),
+            queue_rank: position.map_or(0, |one| one.rank),
             waits_for,
             failed_release,
-            lane: match to_park.lane {
+            lane: match to_park
+                .lane
+                .or(position.and_then(|one| one.lane.as_deref()))
+            {
                 Some(lane) => lane.to_owned(),
                 // Perhaps no program reads its version any more. Newer events of the aggregate must not wait for it.
                 None if to_park.waits_for_program && metadata.republished_for().is_some() => {
@@ -87,6 +96,8 @@ impl ParkedColumns<'_> {
             .bind(&metadata.event_type)
             .bind(metadata.schema_version)
             .bind(self.failed_release)
+            .bind(self.queue_key)
+            .bind(self.queue_rank)
     }
 
     /// Binds the values of `park_message.sql`.
@@ -162,7 +173,7 @@ pub(in crate::store) type TakenColumns = (
     Option<String>,
     Option<i64>,
     Option<String>,
-    bool,
+    (bool, bool),
 );
 
 /// Creates the result for a row of `parked_take.sql`.
@@ -170,8 +181,9 @@ pub(in crate::store) fn into_take_result(
     columns: TakenColumns,
     read_message: impl FnOnce() -> Result<StoredMessage, sqlx::Error>,
 ) -> Result<TakeResult, sqlx::Error> {
-    let (id, attempts, failing_for, occurred_nanos, failed_release, call_id, answer, may_reuse_key) =
+    let (id, attempts, failing_for, occurred_nanos, failed_release, call_id, answer, flags) =
         columns;
+    let (may_reuse_key, was_postponed) = flags;
     let Some(id) = id else {
         return Ok(TakeResult::Empty);
     };
@@ -195,6 +207,7 @@ pub(in crate::store) fn into_take_result(
         call_id,
         answer,
         may_reuse_key,
+        was_postponed,
         message,
     })))
 }

@@ -35,7 +35,7 @@ pub enum JobCondition {
     Running,
     /// It is due or has been due for less than a minute, and the service has a running instance.
     TriedNext,
-    /// It is due, and waits while other jobs of its consumer run. `concurrency` limits their number.
+    /// It is due, and waits while other jobs of its consumer run. `concurrency` and its `queue` limit their number.
     WaitsForSlot,
     /// It waits for the rate limit of its external call.
     WaitsForRate,
@@ -51,6 +51,7 @@ pub enum JobCondition {
     /// second.
     NoWorker,
     /// It is not due within a minute, or five jobs of its consumer are retried, so that the circuit breaker can be open.
+    /// The jobs of one queue key count as one.
     Postponed,
     /// The claim of its call is valid, but no instance reports the call. Its instance has probably crashed.
     Unconfirmed,
@@ -163,7 +164,7 @@ impl fmt::Display for JobCondition {
             Self::Sent => "not yet received",
             Self::Running => "running",
             Self::TriedNext => "is tried next",
-            Self::WaitsForSlot => "waits for a free slot of `concurrency`",
+            Self::WaitsForSlot => "waits for a free slot",
             Self::WaitsForRate => "waits for the rate limit",
             Self::WaitsBehind => "waits behind an earlier job",
             Self::Blocked => "waits behind a stuck job",

@@ -209,7 +209,14 @@ impl Store {
         failing: u32,
     ) -> SqlResult<Vec<ParkedSummary>> {
         let query = self.sql.parked_summary.bind(failing).bind(MAX_COUNTED);
-        query.all(connection).await
+        let mut all: Vec<ParkedSummary> = query.all(connection).await?;
+        for one in all.iter_mut().filter(|one| one.overdue > 0) {
+            if let Some(consumer) = &one.consumer {
+                let overdue = self.overdue_beside_limits(connection, consumer, MAX_COUNTED);
+                one.overdue = overdue.await?.unwrap_or(one.overdue).min(one.overdue);
+            }
+        }
+        Ok(all)
     }
 
     /// The time since the oldest dead letter failed for the last time, among those that were parked first.

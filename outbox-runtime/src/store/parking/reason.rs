@@ -66,6 +66,8 @@ stored_names! {
         NeedsCall = "needs_call",
         /// Its handler needed an external call that has a rate limit.
         RateLimit = "rate_limit",
+        /// It is a job with a `queue` or with `unique`.
+        Queue = "queue",
         /// It arrived before the previous number of its sequence, or before the start of its saga.
         Early = "early",
         /// It is a timeout of a saga, or its saga could not handle it at once.
@@ -79,6 +81,8 @@ stored_names! {
         /// The handler failed, and neither the event nor the service's own database is the cause. So a dependency of the
         /// handler may be down.
         Handler = "handler",
+        /// The code has asked for a delay. The next run has the number of this attempt. `parked_take.sql` reads it.
+        Postponed = "postponed",
         /// The service's own database failed, or the runtime refused the message.
         Runtime = "runtime",
         /// The wait for its inbox row has timed out, because another instance is running its handler. It is not counted.

@@ -8,7 +8,7 @@ use uuid::Uuid;
 use crate::domain::{Message, Shard};
 use crate::store::driver::millis::MAX_DELAY;
 use crate::store::driver::row::from_row;
-use crate::store::{CauseId, FailureCode, LogContent, ParkReason, ShardSet};
+use crate::store::{CauseId, FailureCode, LogContent, ParkReason, QueuePosition, ShardSet};
 
 /// A failed attempt.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -138,6 +138,8 @@ pub struct MessageToPark<'a> {
     pub waits_for_program: bool,
     /// The name of its external call, which it may have made before it is parked.
     pub call: Option<&'a str>,
+    /// Where it waits if it is a queued or a unique job.
+    pub position: Option<&'a QueuePosition>,
 }
 
 impl<'a> MessageToPark<'a> {
@@ -157,6 +159,7 @@ impl<'a> MessageToPark<'a> {
             failure: None,
             waits_for_program: false,
             call: None,
+            position: None,
         }
     }
 
@@ -245,6 +248,10 @@ pub struct DueLane {
     pub first: Option<(String, u32)>,
     /// When the first message occurred, in Unix nanoseconds, and its id, which orders the events of one commit.
     pub time: (i128, u128),
+    /// The key with which it takes turns.
+    pub queue_key: String,
+    /// Whether it waits for another program or release. A queue does not choose such a lane.
+    pub needs_program: bool,
 }
 
 from_row!(|row| DueLane {
@@ -263,6 +270,8 @@ from_row!(|row| DueLane {
             .map_or(0, OffsetDateTime::unix_timestamp_nanos),
         row.read_if_valid().map_or(0, |id: Uuid| id.as_u128())
     ),
+    queue_key,
+    needs_program,
 });
 
 /// The result of taking the first message out of a lane.
@@ -292,11 +301,19 @@ pub struct TakenMessage {
     pub answer: Option<String>,
     /// Whether an operator has requeued it after it failed because another message has its key.
     pub may_reuse_key: bool,
+    /// Whether the last of its `attempts` has only asked for a delay.
+    pub was_postponed: bool,
     /// The message as it was received.
     pub message: Message,
 }
 
 impl TakenMessage {
+    /// The number of the attempt that has taken it, from 1. An attempt that has asked for a delay is made again, so that
+    /// operators see the message with its reason, but no attempt is used up.
+    pub(crate) fn attempt(&self) -> u32 {
+        self.attempts.saturating_add((!self.was_postponed).into())
+    }
+
     /// A message without a failed attempt. Its id is 0 if it is not parked.
     pub(crate) const fn untried(id: i64, message: Message) -> Self {
         Self {
@@ -307,6 +324,7 @@ impl TakenMessage {
             call_id: None,
             answer: None,
             may_reuse_key: false,
+            was_postponed: false,
             message,
         }
     }
@@ -326,6 +344,8 @@ pub struct FailedRetry {
     pub id: i64,
     /// The number of earlier failed attempts.
     pub attempts: u32,
+    /// The number of this attempt.
+    pub attempt: u32,
     /// The failed attempt.
     pub failure: ParkedFailure,
     /// The lane to which a dead message moves, so that no other message waits behind it.

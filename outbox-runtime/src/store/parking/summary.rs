@@ -18,7 +18,7 @@ pub(crate) struct ParkedSummary {
     pub retrying: u64,
     /// The number of retrying messages with many failed attempts.
     pub failing: u64,
-    /// The number of messages that have been due for more than a minute.
+    /// The number of messages that have been due for more than a minute, unless they wait for a limit of their queue.
     pub overdue: u64,
     /// The number of messages that were parked more than a minute ago and wait for a program that can read them.
     pub unread: u64,

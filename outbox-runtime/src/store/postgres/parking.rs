@@ -112,6 +112,8 @@ impl ParkingStore for Postgres {
             one.reason.as_str(),
             one.failure.map(|failure| failure.code.as_str()),
             one.failure.and_then(|failure| failure.replay_id.as_deref()),
+            columns.queue_key,
+            columns.queue_rank,
         );
         let result = |row: &PgRow| {
             Ok(match decode(row)? {
@@ -160,7 +162,7 @@ impl ParkingStore for Postgres {
     ) -> SqlResult<TakeResult> {
         let query = store.own.sql.parked_take.bind(consumer).bind(lane);
         match query.rows::<Postgres>(connection).await?.first() {
-            Some(row) => into_take_result(decode(row)?, || read_columns(row, 8)),
+            Some(row) => into_take_result(decode(row)?, || read_columns(row, 9)),
             None => Ok(TakeResult::Busy),
         }
     }
@@ -229,7 +231,8 @@ impl ParkingStore for Postgres {
             .bind(Value::integers(failures().map(ParkedFailure::cause_id)))
             .bind(ATTEMPTS_KEPT)
             .bind(Value::texts(failures().map(|one| one.code.as_str())))
-            .bind(Value::texts(failures().map(|one| one.replay_id.as_deref())));
+            .bind(Value::texts(failures().map(|one| one.replay_id.as_deref())))
+            .bind(Value::integers(all().map(|one| i64::from(one.attempt))));
         Ok(query.rows::<Postgres>(connection).await?.len())
     }
 

@@ -151,7 +151,7 @@ impl ParkingStore for Sqlite {
         if let (Some(id), ..) = columns {
             store.own.parked_delete.bind(id).run(connection).await?;
         }
-        into_take_result(columns, || read_columns(row, 8))
+        into_take_result(columns, || read_columns(row, 9))
     }
 
     async fn record_failed_retries(
@@ -167,7 +167,8 @@ impl ParkingStore for Sqlite {
                 .bind(one.id)
                 .bind(one.attempts)
                 .bind(one.failure.delay())
-                .bind(&one.failure.failed_release);
+                .bind(&one.failure.failed_release)
+                .bind(one.attempt);
             if update.count_changes(connection).await? == 0 {
                 continue;
             }
@@ -176,8 +177,7 @@ impl ParkingStore for Sqlite {
                 let query = sql.parked_own_lane.bind(one.id).bind(lane);
                 query.run(connection).await?;
             }
-            let attempt = one.attempts.saturating_add(1);
-            record_failure(connection, store, one.id, attempt, &one.failure).await?;
+            record_failure(connection, store, one.id, one.attempt, &one.failure).await?;
             let forget = sql.parked_forget.bind(one.id).bind(ATTEMPTS_KEPT);
             forget.run(connection).await?;
         }

@@ -63,6 +63,7 @@ const fn altered_tables(version: i64) -> &'static [&'static str] {
         25 => &[
             "outbox_parked_message",
             "outbox_parked_attempt",
+            "outbox_parked_lane",
             "inbox_message",
             "inbox_call",
             "inbox_consumer",

@@ -7,7 +7,7 @@ use crate::domain::Content;
 use crate::error::error_text::Reason;
 use crate::store::driver::millis::{delay_millis, from_millis};
 use crate::store::driver::row::{FromRow, RowReader};
-use crate::store::{NoteRow, Reservation, Session, SqlResult, Store, TakenMessage};
+use crate::store::{JobProgress, NoteRow, Reservation, Session, SqlResult, Store, TakenMessage};
 
 /// What is known about an external call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -71,6 +71,8 @@ pub(crate) struct CallRow {
     pub lease: Duration,
     /// The error of the last failed attempt.
     pub last_cause: Option<String>,
+    /// What its job has last reported. The running request shares it.
+    pub progress: JobProgress,
 }
 
 /// The message for which a call is made, as another one with its key sees it.
@@ -194,13 +196,14 @@ impl Store {
         query.bind(key).bind(to.content).run(connection).await
     }
 
-    /// Writes state, key, attempts, lease, last cause and answer of a locked call.
+    /// Writes state, key, attempts, lease, last cause, progress and answer of a locked call.
     pub(crate) async fn update_call(
         &self,
         connection: &mut dyn Session,
         call: &CallRow,
         answer: Option<&str>,
     ) -> SqlResult<()> {
+        let progress = call.progress.get();
         let query = self
             .sql
             .call_update
@@ -210,20 +213,22 @@ impl Store {
             .bind(call.attempts)
             .bind(delay_millis(call.lease))
             .bind(&call.last_cause)
-            .bind(answer);
+            .bind(answer)
+            .bind(&progress);
         query.run(connection).await
     }
 
-    /// Lets a claim and the wait of its messages end after `lease`.
+    /// Lets a claim and the wait of its messages end after `lease`, and stores its progress.
     pub(crate) async fn renew_call(
         &self,
         connection: &mut dyn Session,
         call: &CallRow,
         lease: Duration,
     ) -> SqlResult<ClaimState> {
+        let progress = call.progress.get();
         let query = self.sql.call_renew.bind(call.id).bind(call.attempts);
         let query = query.bind(call.key).bind(delay_millis(lease));
-        Ok(match query.optional(connection).await? {
+        Ok(match query.bind(&progress).optional(connection).await? {
             Some(true) => ClaimState::Renewed,
             Some(false) => ClaimState::Locked,
             None => ClaimState::Ended,
@@ -344,6 +349,7 @@ impl FromRow for CallRow {
             age: from_millis(age),
             lease: from_millis(lease),
             last_cause: row.read()?,
+            progress: JobProgress::stored(row.read()?),
         })
     }
 }

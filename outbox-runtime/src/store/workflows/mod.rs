@@ -2,6 +2,8 @@
 
 pub(super) mod calls;
 pub(super) mod new_calls;
+pub(super) mod progress;
+pub(super) mod queues;
 pub(super) mod rates;
 pub(super) mod recurring;
 pub(super) mod requests;
@@ -10,3 +12,4 @@ pub(super) mod saga_timeouts;
 pub(super) mod sagas;
 pub(super) mod schedule;
 mod ticks;
+mod unique;

@@ -142,9 +142,9 @@ metrics! {
     INBOX_PARKED_ROWS: Gauge of Count, "outbox_inbox_parked_messages" ["consumer" "state"],
         "Sampled: parked messages of the inbox, counted up to 1,000 for each consumer; state: retrying, waiting, dead; consumer: also (none) for events without a handler and (other) for consumers that this program does not have";
     CALL_DURATION: Histogram of Seconds, "outbox_call_duration_seconds" ["call" "outcome"],
-        "Duration of a request of an external call or of its `ask` function; outcome: answered, no_effect (a result of `ask`), not_sent, unknown";
+        "Duration of a request of an external call or of its `ask` function; outcome: answered, no_effect (a result of `ask`), not_sent, unknown; for a job: answered, failed, postponed";
     CALL_MESSAGES: Counter of Count, "outbox_call_messages_total" ["call" "way"],
-        "Delivered messages that need an external call; way: direct (sent without parking), or why it was parked first: parked_database (not PostgreSQL), parked_rate_limit, parked_precheck (such as a republished event), parked_after_crash, parked_no_slot (all `concurrency` requests are running), parked_consumer_stopped, parked_no_room (requests use half of `prefetch`), parked_not_new (a redelivery, or behind a parked message)";
+        "Delivered messages that need an external call; way: direct (sent without parking), or why it was parked first: parked_database (not PostgreSQL), parked_queue, parked_rate_limit, parked_precheck (such as a republished event), parked_after_crash, parked_no_slot (all `concurrency` requests are running), parked_consumer_stopped, parked_no_room (requests use half of `prefetch`), parked_not_new (a redelivery, or behind a parked message)";
     CALL_CIRCUIT_STATE: Gauge of Count, "outbox_call_circuit_state" ["call"],
         "State of the external call's circuit breaker in this instance: 0 closed, 1 half-open, 2 open";
     UNSETTLED_CALLS: Gauge of Count, "outbox_call_unsettled" ["call" "state"],

@@ -81,7 +81,7 @@ impl<DB: Backend> Outbox<DB> {
         Ok(unit)
     }
 
-    pub(in crate::unit_of_work) async fn join_unmarked<'a>(
+    pub(crate) async fn join_unmarked<'a>(
         &self,
         connection: &'a mut DB::Connection,
         context: MessageContext,

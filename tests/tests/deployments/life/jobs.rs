@@ -96,7 +96,8 @@ pub async fn begin<DB: SiteDb>(site: &Site<DB>) -> RunningConsumer<DB> {
 pub async fn deploy<DB: SiteDb>(site: &Site<DB>, old: RunningConsumer<DB>) {
     println!("the worker of the long job stops");
     assert_eq!(site.fixture.number(DONE).await, 0);
-    old.stop().await.unwrap_err();
+    // It is an error if the short deadline also cancels an attempt of the failing job.
+    drop(old.stop().await);
     raise(site, true).await;
     site.fixture.wait_for(DONE, 1).await;
 }

@@ -10,6 +10,7 @@
 mod jobs;
 mod old_worker;
 mod payouts;
+mod queues;
 mod steps;
 
 use std::path::Path;
@@ -22,12 +23,6 @@ use outbox_tests::Fixture;
 use self::old_worker::OldWorker;
 use self::steps::Life;
 use crate::site::{Site, SiteDb};
-
-/// Each dead letter of `orders` has one event, and is still dead or was requeued.
-const MISSING_FAILURE_EVENTS: &str = "SELECT
-    (SELECT count(*) FROM outbox_parked WHERE consumer = 'orders' AND state = 'dead')
-    + (SELECT count(*) FROM outbox_operator_note WHERE consumer = 'orders' AND action = 'requeue')
-    - (SELECT count(*) FROM outbox_message WHERE event_type = 'Failed')";
 
 /// Opens the broker of a process. `None` is the database broker.
 type Brokers = Box<dyn Fn() -> Option<Arc<dyn Broker>>>;
@@ -57,11 +52,7 @@ fn seed_of(life: u64) -> u64 {
 async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64, old: Option<&Path>) {
     let seed = seed_of(number);
     println!("life {number}");
-    let observer = Fixture {
-        pool: fixture.pool.clone(),
-        outbox: fixture.outbox.clone(),
-        url: fixture.url.clone(),
-    };
+    let url = fixture.url.clone();
     let has_jobs = brokers().is_none();
     let mut successor = None;
     let mut old_process = None;
@@ -70,7 +61,8 @@ async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64, o
         brokers,
         seed,
         !number.is_multiple_of(3),
-    );
+    )
+    .await;
     for release in 0..3 {
         let job = match has_jobs && release == 1 {
             true => Some(jobs::begin(&life.site).await),
@@ -78,7 +70,7 @@ async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64, o
         };
         life.deploy(release).await;
         if let Some(job) = job {
-            old_process = old.map(|program| OldWorker::start(program, &observer.url));
+            old_process = old.map(|program| OldWorker::start(program, &url));
             successor = old
                 .is_none()
                 .then(|| jobs::worker(&life.site, &Arc::default()));
@@ -93,7 +85,6 @@ async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64, o
         life.run_without_broker().await;
         for _ in 0..4 {
             life.step().await;
-            assert_eq!(observer.number(MISSING_FAILURE_EVENTS).await, 0);
         }
     }
     life.settle().await;

@@ -15,6 +15,7 @@ use tokio::task::JoinSet;
 use uuid::Uuid;
 
 use super::Brokers;
+use super::queues::{JOBS, Queues};
 use crate::own_writes::list::{LIST, place, read_own_write};
 use crate::program::{BILLING, CONSUMERS, SHOP, selection};
 use crate::site::{PREFIXES, Process, Site, SiteDb, note, start, stop};
@@ -46,12 +47,14 @@ pub struct Life<DB: SiteDb> {
     paused: BTreeSet<(&'static str, usize)>,
     /// Requests that wait for the list of orders while the life continues.
     requests: JoinSet<()>,
+    queues: Queues,
 }
 
 impl<DB: SiteDb> Life<DB> {
-    pub fn new(site: Site<DB>, brokers: Brokers, seed: u64, has_faults: bool) -> Self {
+    pub async fn new(site: Site<DB>, brokers: Brokers, seed: u64, has_faults: bool) -> Self {
         let rng = Rng::with_seed(seed);
         Self {
+            queues: Queues::new(&site).await,
             site,
             brokers,
             seed,
@@ -120,6 +123,8 @@ impl<DB: SiteDb> Life<DB> {
         let chosen = self.rng.usize(0..self.instances.len());
         let role = self.instances[chosen].role;
         self.place_and_wait(chosen).await;
+        let outbox = &self.instances[chosen].process.outboxes[SHOP];
+        self.queues.add_jobs(outbox).await;
         match self.rng.u8(0..if self.has_faults { 10 } else { 4 }) {
             0 => self.burst(chosen, 20).await,
             1 => self.run_job().await,
@@ -167,6 +172,7 @@ impl<DB: SiteDb> Life<DB> {
             !self.site.behind().await.contains("orders")
         });
         std::mem::take(&mut self.requests).join_all().await;
+        self.queues.check(&self.site).await;
         self.site.settle().await;
         for app in self.instances.iter().flat_map(|one| &one.apps) {
             eventually!(app.health().get().is_healthy(), "{}", app.health().get());
@@ -224,12 +230,13 @@ impl<DB: SiteDb> Life<DB> {
         });
     }
 
-    /// A worker that also fills the list of orders.
+    /// A worker that also fills the list of orders, and runs the queued and the unique jobs.
     fn shop_worker(&self, process: &Process<DB>) -> App<DB> {
         let of_release = selection(SHOP, process.release);
         process
             .plain_app(SHOP)
-            .select_consumers(move |name| name == LIST || of_release(name))
+            .select_consumers(move |name| name == LIST || JOBS.contains(&name) || of_release(name))
+            .state(Arc::clone(&self.queues.runs))
             .state(Arc::clone(&self.site.trouble))
     }
 

@@ -1,11 +1,9 @@
 //! How the event of a job is found before a worker has received it, and how many rows that reads.
 
-use std::sync::atomic::{AtomicI64, Ordering};
-
 use outbox_tests::{RecordingPublisher, RunningRelay};
-use sqlx::pool::PoolOptions;
 
 use super::*;
+use crate::counted::Counted;
 
 on_each_database!(
     #[ci(all)]
@@ -90,55 +88,7 @@ fn as_in_version_0_1_28(job: &JobHandle) -> JobHandle {
     edited(job, "event_key", None)
 }
 
-/// An outbox with one connection, whose reads are counted.
-struct Counted<DB: TestDatabase> {
-    outbox: Outbox<DB>,
-    sqlite_steps: Arc<AtomicI64>,
-}
-
 impl<DB: TestDatabase> Counted<DB> {
-    async fn new(fixture: &Fixture<DB>) -> Self {
-        let pool = PoolOptions::<DB>::new().max_connections(1);
-        let pool = pool.connect(&fixture.url).await.unwrap();
-        let sqlite_steps = Arc::<AtomicI64>::default();
-        if let Some(pool) = (&pool as &dyn std::any::Any).downcast_ref::<sqlx::SqlitePool>() {
-            let steps = Arc::clone(&sqlite_steps);
-            let mut connection = pool.acquire().await.unwrap();
-            let mut handle = connection.lock_handle().await.unwrap();
-            handle.set_progress_handler(1, move || steps.fetch_add(1, Ordering::Relaxed) >= 0);
-        }
-        let outbox = Outbox::new("test", pool);
-        Self {
-            outbox,
-            sqlite_steps,
-        }
-    }
-
-    /// The rows and index entries that were read so far. SQLite only counts the steps of its virtual machine.
-    async fn reads(&self) -> i64 {
-        let pool = self.outbox.pool();
-        let sum = match DB::NAME {
-            "SQLite" => return self.sqlite_steps.load(Ordering::Relaxed),
-            "MySQL" => {
-                let schema = match DB::texts(pool, "SELECT version()").await[0].contains("MariaDB")
-                {
-                    true => "information_schema",
-                    false => "performance_schema",
-                };
-                &format!(
-                    "SELECT CAST(sum(variable_value) AS SIGNED) FROM {schema}.session_status
-                     WHERE variable_name IN ('Handler_read_key', 'Handler_read_next', 'Handler_read_rnd_next')"
-                )
-            }
-            _ => {
-                DB::run_sql(pool, "SELECT pg_stat_force_next_flush()").await;
-                "SELECT ((SELECT sum(seq_tup_read) FROM pg_stat_user_tables WHERE relname IN ('outbox_message', 'outbox_scheduled'))
-                    + (SELECT sum(idx_tup_read) FROM pg_stat_user_indexes))::bigint"
-            }
-        };
-        DB::number(pool, sum).await
-    }
-
     /// The reads for the state and the cancellation of each job. The cancellations are rolled back.
     async fn reads_for(&self, jobs: &[JobHandle]) -> i64 {
         let before = self.reads().await;
@@ -153,7 +103,7 @@ impl<DB: TestDatabase> Counted<DB> {
 }
 
 async fn assert_fixed_reads<DB: TestDatabase>(fixture: Fixture<DB>, total: i64) {
-    let counted = Counted::new(&fixture).await;
+    let counted = Counted::new(&fixture, "^outbox_(message|scheduled)$").await;
     let small = enqueue_all(&counted.outbox, 0..12).await;
     // The statements are first used while the tables are almost empty, so a kept plan would scan them.
     for _ in 0..2 {

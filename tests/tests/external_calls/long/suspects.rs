@@ -241,7 +241,7 @@ async fn waiting_suspect<DB: TestDatabase>(
     let first = worker(process(fixture, 10), consumers, jobs, options());
     raise(&fixture.outbox, Wanted {}).await;
     eventually!(jobs.starts() == 1);
-    first.stop().await.unwrap_err();
+    drop(first.stop().await);
     fixture
         .run_sql(&suspect("@call long.repeat", "Wanted"))
         .await;

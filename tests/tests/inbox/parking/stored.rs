@@ -110,6 +110,7 @@ where
         let failed = FailedRetry {
             id,
             attempts,
+            attempt: attempts + 1,
             // No wait is too long for a database's time.
             failure: failure(Duration::MAX),
             own_lane: None,

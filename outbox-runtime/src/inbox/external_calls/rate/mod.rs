@@ -137,6 +137,36 @@ impl RateLimits {
         Ok(at.is_none())
     }
 
+    /// Takes a token from a locked bucket for a job of a queue. Without one, returns the time until the next. Such a job gets
+    /// no turn, because turns are given in the order of arrival.
+    pub(super) async fn take_token(
+        &self,
+        connection: &mut dyn Session,
+        name: &str,
+        token_at: i64,
+        now: i64,
+    ) -> Result<Option<Duration>, sqlx::Error> {
+        let Some(&(spacing, _, ref hold)) = self.calls.get(name) else {
+            return Ok(None);
+        };
+        let mut bucket = Bucket::new(spacing, token_at, now);
+        let wait = match lock(hold).is_probing(Instant::now()) {
+            true => PROBE_TIME,
+            false if bucket.take(false, now) => 0,
+            false => bucket.turn_after(None) - now,
+        };
+        if wait > 0 {
+            // Another instance can end a pause early.
+            return Ok(Some(Duration::from_micros(
+                wait.min(PROBE_TIME).unsigned_abs(),
+            )));
+        }
+        lock(hold).begin_request(Instant::now());
+        let store = self.context.store();
+        store.update_rate(connection, name, bucket.token_at).await?;
+        Ok(None)
+    }
+
     /// Whether a call with an unknown result goes before the queue. Each message does so only a few times.
     async fn is_urgent(
         &self,

@@ -53,6 +53,7 @@ SELECT
         SELECT 1 FROM outbox_parked_message AS same JOIN inbox_rate_turn AS turn ON turn.parked_id = same.id
         WHERE same.call_id = sent.id AND turn.attempts = sent.attempts
     ),
+    lane.queue_key,
     sent.state = 'running' AND sent.lease_until > clock.instant,
     sent.lease_until < clock.soon OR sent.first_sent_at > clock.lately,
     sent.state = 'running' AND sent.lease_until <= clock.instant,
@@ -74,11 +75,12 @@ SELECT
     ),
     lane.attempts = 0 AND lane.consumer IN (
         SELECT consumer FROM (
-            SELECT consumer FROM outbox_parked_lane
+            SELECT consumer, nullif(queue_key, '-') AS queue_key FROM outbox_parked_lane
             WHERE failed_id IS NOT NULL AND waits_for = 'retry' AND attempts > 0
             ORDER BY failed_id DESC LIMIT 1000
         ) AS retried
-        GROUP BY consumer HAVING count(*) >= 5
+        -- The failures of one queue key count once, as for the circuit breaker.
+        GROUP BY consumer HAVING count(DISTINCT queue_key) + count(*) - count(queue_key) >= 5
     ),
     lane.attempts = 0 AND lane.consumer IN (
         SELECT consumer FROM (
@@ -141,6 +143,7 @@ SELECT
         SELECT 1 FROM outbox_parked_message AS same JOIN inbox_rate_turn AS turn ON turn.parked_id = same.id
         WHERE same.call_id = sent.id AND turn.attempts = sent.attempts
     ),
+    lane.queue_key,
     sent.state = 'running' AND sent.lease_until > clock.instant,
     sent.lease_until < clock.soon OR sent.first_sent_at > clock.lately,
     sent.state = 'running' AND sent.lease_until <= clock.instant,
@@ -162,11 +165,13 @@ SELECT
     ),
     lane.attempts = 0 AND lane.consumer IN (
         SELECT consumer FROM (
-            SELECT consumer FROM outbox_parked_lane
-            WHERE failed_id IS NOT NULL AND waits_for = 'retry' AND attempts > 0
-            ORDER BY failed_id DESC LIMIT 1000
+            SELECT consumer, nullif(queue_key, '-') AS queue_key FROM outbox_parked_lane
+            -- This index leaves out the lanes that have never failed.
+            FORCE INDEX (outbox_parked_lane_cause) WHERE cause_id IS NOT NULL AND waits_for = 'retry' AND attempts > 0
+            LIMIT 1000
         ) AS retried
-        GROUP BY consumer HAVING count(*) >= 5
+        -- The failures of one queue key count once, as for the circuit breaker.
+        GROUP BY consumer HAVING count(DISTINCT queue_key) + count(*) - count(queue_key) >= 5
     ),
     lane.attempts = 0 AND lane.consumer IN (
         SELECT consumer FROM (

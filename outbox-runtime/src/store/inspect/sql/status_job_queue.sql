@@ -1,6 +1,6 @@
 -- $1 the stored name of a consumer, $2 maximum of each count. Returns the name of its call with the most running requests
--- or NULL, the number of these, and the number of its parked messages in due lanes, without running and
--- cancelled ones.
+-- or NULL, the number of these, and the number of its parked messages in the lanes that are due within $3, without
+-- running and cancelled ones. With a queue key $4, the last number is that of all lanes of this key.
 
 -- on postgres, sqlite, mysql
 WITH running AS (
@@ -19,13 +19,24 @@ busiest AS (SELECT name, count(*) AS requests FROM running GROUP BY name ORDER B
 due AS (
     SELECT parked.message_id
     FROM (
-        SELECT lane FROM outbox_parked_lane
-        FORCE INDEX (outbox_parked_lane_due) -- only mysql
-        WHERE consumer = $1 AND waits_for = 'retry'
-            AND next_attempt_at <= statement_timestamp() -- only postgres
-            AND next_attempt_at <= CAST(unixepoch('subsec') * 1000 AS INTEGER) -- only sqlite
-            AND next_attempt_at <= utc_timestamp(6) -- only mysql
-        ORDER BY next_attempt_at LIMIT $2
+        SELECT lane FROM (
+            SELECT lane FROM outbox_parked_lane
+            FORCE INDEX (outbox_parked_lane_due) -- only mysql
+            WHERE consumer = $1 AND waits_for = 'retry'
+                AND $4::text IS NULL -- only postgres
+                AND $4 IS NULL -- only sqlite, mysql
+                AND next_attempt_at <= statement_timestamp() + $3 * interval '1 second' -- only postgres
+                AND next_attempt_at <= CAST(unixepoch('subsec') * 1000 AS INTEGER) + $3 -- only sqlite
+                AND next_attempt_at <= utc_timestamp(6) + INTERVAL $3 * 1000 MICROSECOND -- only mysql
+            ORDER BY next_attempt_at LIMIT $2
+        ) AS of_all
+        UNION ALL
+        SELECT lane FROM (
+            SELECT lane FROM outbox_parked_lane
+            FORCE INDEX (queue_order) -- only mysql
+            WHERE consumer = $1 AND queue_key = $4 AND next_attempt_at IS NOT NULL
+            ORDER BY queue_rank, next_attempt_at LIMIT $2
+        ) AS of_key
     ) AS own
     CROSS JOIN LATERAL ( -- only postgres
         SELECT message_id FROM outbox_parked_message WHERE consumer = $1 AND lane = own.lane LIMIT $2 -- only postgres

@@ -10,6 +10,12 @@
 --   outbox_recurring.omitted_at      when an app with one of them has started without the schedule
 --   outbox_lease.health_reasons      the lines of `health` with their fields, as a JSON array
 --   outbox_operator_note.aggregate_type, aggregate_id  the aggregate of a requeued or discarded message
+--   inbox_call.progress              what a job has last reported, as JSON
+--   outbox_parked_lane.covered_by    the first message of the lane when a unique job has last begun
+--   outbox_parked_lane.covered_id    the last parked message of the lane at that time
+-- These two have a default instead:
+--   outbox_parked_lane.queue_key     the key with which the lane's first job takes turns
+--   outbox_parked_lane.queue_rank    its negative priority
 
 -- While a statement waits for its lock, as during a backup, all consumers wait too. `migrate` sets a shorter limit.
 SET @outbox_lock_wait = @@lock_wait_timeout, lock_wait_timeout = CAST(least(@@lock_wait_timeout, 5) AS UNSIGNED);
@@ -39,7 +45,20 @@ EXECUTE add_columns;
 
 SET @outbox_statement = (
     SELECT coalesce((SELECT content FROM (SELECT 1) AS one LEFT JOIN inbox_call ON false), 'DO 0')
-    FROM (SELECT 'ALTER TABLE {inbox_call} ADD content TEXT' AS content) AS missing
+    FROM (SELECT 'ALTER TABLE {inbox_call} ADD content TEXT, ADD progress TEXT' AS content) AS missing
+);
+PREPARE add_columns FROM @outbox_statement;
+EXECUTE add_columns;
+
+SET @outbox_statement = (
+    SELECT coalesce((SELECT covered_id FROM (SELECT 1) AS one LEFT JOIN outbox_parked_lane ON false), 'DO 0')
+    FROM (
+        SELECT concat(
+            'ALTER TABLE {outbox_parked_lane} ADD queue_key VARCHAR(200) NOT NULL DEFAULT ''-'', ',
+            'ADD queue_rank BIGINT NOT NULL DEFAULT 0, ADD covered_by BINARY(16), ADD covered_id BIGINT, ',
+            'ADD INDEX queue_order (consumer, queue_key, queue_rank, next_attempt_at)'
+        ) AS covered_id
+    ) AS missing
 );
 PREPARE add_columns FROM @outbox_statement;
 EXECUTE add_columns;
@@ -151,6 +170,40 @@ CREATE TABLE IF NOT EXISTS outbox_release (
     hash TEXT NOT NULL,
     declared LONGTEXT NOT NULL,
     started_at DATETIME(6) NOT NULL
+) ENGINE InnoDB ROW_FORMAT DYNAMIC CHARACTER SET utf8mb4
+/*!80000 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */;
+
+-- The running jobs of queues. A row is a place only while its call has a valid lease, so none can leak.
+--   is_full  with this job, its key has reached the limit `each`
+--   spacing  the microseconds between two starts under the rate limit, or 0
+CREATE TABLE IF NOT EXISTS inbox_place (
+    consumer VARCHAR(255) NOT NULL,
+    call_id BIGINT NOT NULL,
+    queue_key VARCHAR(200) NOT NULL,
+    is_full BOOLEAN NOT NULL,
+    spacing BIGINT NOT NULL,
+    PRIMARY KEY (consumer, call_id)
+) ENGINE InnoDB ROW_FORMAT DYNAMIC CHARACTER SET utf8mb4
+/*!80000 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */;
+
+-- The jobs that were enqueued for an owner. Workers never write here.
+--   name       the name of the job
+--   owner      its owner, after the tenant
+--   handle     a `JobHandle`
+--   outcome    'open', or the job's final state once retention has seen it, at `closed_at`
+CREATE TABLE IF NOT EXISTS outbox_job (
+    message_id BINARY(16) NOT NULL PRIMARY KEY,
+    name VARCHAR(200) NOT NULL,
+    owner VARCHAR(200) NOT NULL,
+    handle TEXT NOT NULL,
+    schema_version BIGINT NOT NULL,
+    payload LONGTEXT NOT NULL,
+    enqueued_at DATETIME(6) NOT NULL DEFAULT (utc_timestamp(6)),
+    outcome VARCHAR(32) NOT NULL DEFAULT 'open',
+    closed_at DATETIME(6),
+    INDEX outbox_job_owner (name, owner, message_id),
+    INDEX outbox_job_open (name, owner, closed_at, message_id),
+    INDEX outbox_job_closed (closed_at, message_id)
 ) ENGINE InnoDB ROW_FORMAT DYNAMIC CHARACTER SET utf8mb4
 /*!80000 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */;
 

@@ -12,7 +12,9 @@ SELECT
     parked.event_type,
     parked.schema_version,
     parked.occurred_at,
-    parked.message_id
+    parked.message_id,
+    next.queue_key,
+    next.waits_for <> 'retry'
 FROM (
     SELECT due.*
     FROM (

@@ -51,6 +51,10 @@ SELECT
             AND note.parked_id = taken.id
             AND note.action = 'requeue'
     ),
+    CASE WHEN lane.attempts > 0 THEN coalesce((
+        SELECT attempt.code = 'postponed' FROM outbox_parked_attempt AS attempt
+        WHERE attempt.parked_id = taken.id ORDER BY attempt.id DESC LIMIT 1
+    ), false) ELSE false END,
     taken.message_id, taken.event_type, taken.schema_version, taken.aggregate_type, taken.aggregate_id,
     taken.sequence, taken.correlation_id, taken.causation_id, taken.producer,
     taken.occurred_at, taken.traceparent, taken.tracestate, taken.headers, taken.payload
@@ -73,6 +77,10 @@ SELECT
             AND note.parked_id = parked.id
             AND note.action = 'requeue'
     ),
+    CASE WHEN lane.attempts > 0 THEN coalesce((
+        SELECT attempt.code = 'postponed' FROM outbox_parked_attempt AS attempt
+        WHERE attempt.parked_id = parked.id ORDER BY attempt.id DESC LIMIT 1
+    ), false) ELSE false END,
     parked.message_id, parked.event_type, parked.schema_version, parked.aggregate_type, parked.aggregate_id,
     parked.sequence, parked.correlation_id, parked.causation_id, parked.producer, parked.occurred_at,
     parked.traceparent, parked.tracestate, parked.headers, parked.payload
@@ -107,6 +115,10 @@ SELECT
             AND note.parked_id = parked.id
             AND note.action = 'requeue'
     ),
+    CASE WHEN lane.attempts > 0 THEN coalesce((
+        SELECT attempt.code = 'postponed' FROM outbox_parked_attempt AS attempt FORCE INDEX (outbox_parked_attempt_of)
+        WHERE attempt.parked_id = parked.id ORDER BY attempt.id DESC LIMIT 1
+    ), false) ELSE false END,
     parked.message_id, parked.event_type, parked.schema_version, parked.aggregate_type, parked.aggregate_id,
     parked.sequence, parked.correlation_id, parked.causation_id, parked.producer, parked.occurred_at,
     parked.traceparent, parked.tracestate, parked.headers, parked.payload

@@ -10,6 +10,12 @@
 --   outbox_recurring.omitted_at      when an app with one of them has started without the schedule
 --   outbox_lease.health_reasons      the lines of `health` with their fields, as a JSON array
 --   outbox_operator_note.aggregate_type, aggregate_id  the aggregate of a requeued or discarded message
+--   inbox_call.progress              what a job has last reported, as JSON
+--   outbox_parked_lane.covered_by    the first message of the lane when a unique job has last begun
+--   outbox_parked_lane.covered_id    the last parked message of the lane at that time
+-- These two have a default instead:
+--   outbox_parked_lane.queue_key     the key with which the lane's first job takes turns
+--   outbox_parked_lane.queue_rank    its negative priority
 
 -- While a statement waits for its lock, as during a backup, all consumers wait too. `migrate` sets its own limit.
 SELECT set_config('lock_timeout', '5s', true) WHERE current_setting('lock_timeout') = '0';
@@ -20,7 +26,17 @@ ALTER TABLE outbox_parked_attempt ADD COLUMN IF NOT EXISTS code text, ADD COLUMN
 
 ALTER TABLE inbox_message ADD COLUMN IF NOT EXISTS content text;
 
-ALTER TABLE inbox_call ADD COLUMN IF NOT EXISTS content text;
+ALTER TABLE inbox_call ADD COLUMN IF NOT EXISTS content text, ADD COLUMN IF NOT EXISTS progress text;
+
+ALTER TABLE outbox_parked_lane
+    ADD COLUMN IF NOT EXISTS queue_key text COLLATE "C" NOT NULL DEFAULT '-',
+    ADD COLUMN IF NOT EXISTS queue_rank bigint NOT NULL DEFAULT 0,
+    ADD COLUMN IF NOT EXISTS covered_by uuid,
+    ADD COLUMN IF NOT EXISTS covered_id bigint;
+
+-- No key is empty. That condition keeps other statements from this index, in which they would read all lanes of a consumer.
+CREATE INDEX IF NOT EXISTS outbox_parked_lane_queue ON outbox_parked_lane (consumer, queue_key, queue_rank, next_attempt_at)
+    WHERE next_attempt_at IS NOT NULL AND queue_key <> '';
 
 ALTER TABLE inbox_consumer ADD COLUMN IF NOT EXISTS moved_at timestamptz;
 
@@ -131,6 +147,60 @@ CREATE TABLE IF NOT EXISTS outbox_release (
     declared   text        NOT NULL,
     started_at timestamptz NOT NULL
 );
+
+-- The running jobs of queues. A row is a place only while its call has a valid lease, so none can leak.
+--   is_full  with this job, its key has reached the limit `each`
+--   spacing  the microseconds between two starts under the rate limit, or 0
+CREATE TABLE IF NOT EXISTS inbox_place (
+    consumer  text    COLLATE "C" NOT NULL,
+    call_id   bigint  NOT NULL,
+    queue_key text    COLLATE "C" NOT NULL,
+    is_full   boolean NOT NULL,
+    spacing   bigint  NOT NULL,
+    PRIMARY KEY (consumer, call_id)
+);
+
+-- The jobs that were enqueued for an owner. Workers never write here.
+--   name       the name of the job
+--   owner      its owner, after the tenant
+--   handle     a `JobHandle`
+--   outcome    'open', or the job's final state once retention has seen it, at `closed_at`
+CREATE TABLE IF NOT EXISTS outbox_job (
+    message_id     uuid        PRIMARY KEY,
+    name           text        COLLATE "C" NOT NULL,
+    owner          text        COLLATE "C" NOT NULL,
+    handle         text        NOT NULL,
+    schema_version bigint      NOT NULL,
+    payload        text        NOT NULL,
+    enqueued_at    timestamptz NOT NULL DEFAULT clock_timestamp(),
+    outcome        text        NOT NULL DEFAULT 'open',
+    closed_at      timestamptz
+);
+
+CREATE INDEX IF NOT EXISTS outbox_job_owner ON outbox_job (name, owner, message_id);
+
+CREATE INDEX IF NOT EXISTS outbox_job_open ON outbox_job (name, owner, closed_at, message_id);
+
+CREATE INDEX IF NOT EXISTS outbox_job_closed ON outbox_job (closed_at, message_id);
+
+DO $queues$
+DECLARE
+    calls pg_class := (SELECT class FROM pg_class AS class WHERE reltype = pg_typeof(NULL::inbox_call));
+    created regtype;
+    one record;
+BEGIN
+    -- A role that can use the calls can use these tables.
+    FOREACH created IN ARRAY ARRAY[pg_typeof(NULL::inbox_place), pg_typeof(NULL::outbox_job)] LOOP
+        EXECUTE format('ALTER TABLE %s OWNER TO %s', created, calls.relowner::regrole);
+        FOR one IN
+            SELECT privilege_type, CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END AS receiver
+            FROM aclexplode(calls.relacl)
+        LOOP
+            EXECUTE format('GRANT %s ON %s TO %s', one.privilege_type, created, one.receiver);
+        END LOOP;
+    END LOOP;
+END
+$queues$;
 
 DO $privileges$
 DECLARE

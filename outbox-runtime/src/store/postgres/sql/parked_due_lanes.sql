@@ -12,7 +12,9 @@ SELECT
     first.event_type,
     first.schema_version,
     first.occurred_at,
-    first.message_id
+    first.message_id,
+    next.queue_key,
+    next.waits_for <> 'retry'
 FROM (
     SELECT due.*
     FROM unnest($1::text[]) AS running (consumer)

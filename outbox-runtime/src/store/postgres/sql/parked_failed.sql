@@ -1,12 +1,13 @@
 -- Records failed retries: $1 ids, $2 numbers of earlier failed attempts, $3 seconds until the next retry, or NULL for
 -- dead messages, $4 causes, $5 lanes to which messages move, or NULL, $6 releases that could not decode the messages,
--- or NULL, $7 cause ids, $8 number of attempts to keep, $9 codes, $10 replays. Returns the recorded ids. Messages that are
--- no longer the first of their lane, or were requeued, are left out.
+-- or NULL, $7 cause ids, $8 number of attempts to keep, $9 codes, $10 replays, $11 numbers of these attempts. Returns the
+-- recorded ids. Messages that are no longer the first of their lane, or were requeued, are left out.
 WITH given AS MATERIALIZED (
     SELECT given.*
     FROM unnest(
-        $1::bigint[], $2::integer[], $3::float8[], $4::text[], $5::text[], $6::text[], $7::bigint[], $9::text[], $10::text[]
-    ) AS given (id, attempts, delay, cause, own_lane, failed_release, cause_id, code, replay_id)
+        $1::bigint[], $2::integer[], $3::float8[], $4::text[], $5::text[], $6::text[], $7::bigint[], $9::text[], $10::text[],
+        $11::integer[]
+    ) AS given (id, attempts, delay, cause, own_lane, failed_release, cause_id, code, replay_id, attempt)
 ),
 lane_of AS MATERIALIZED (
     -- Locks the lane before its messages, like operators do.
@@ -23,7 +24,7 @@ failed AS MATERIALIZED (
         lane_of.consumer,
         lane_of.lane,
         lane_of.shard,
-        lane_of.attempts + 1 AS attempts,
+        lane_of.attempt AS attempts,
         coalesce(lane_of.failing_since, clock_timestamp()) AS failing_since,
         lane_of.delay,
         lane_of.cause,

@@ -10,6 +10,12 @@
 --   outbox_recurring.omitted_at      when an app with one of them has started without the schedule
 --   outbox_lease.health_reasons      the lines of `health` with their fields, as a JSON array
 --   outbox_operator_note.aggregate_type, aggregate_id  the aggregate of a requeued or discarded message
+--   inbox_call.progress              what a job has last reported, as JSON
+--   outbox_parked_lane.covered_by    the first message of the lane when a unique job has last begun
+--   outbox_parked_lane.covered_id    the last parked message of the lane at that time
+-- These two have a default instead:
+--   outbox_parked_lane.queue_key     the key with which the lane's first job takes turns
+--   outbox_parked_lane.queue_rank    its negative priority
 
 ALTER TABLE outbox_parked_message ADD COLUMN reason TEXT;
 
@@ -19,6 +25,16 @@ ALTER TABLE outbox_parked_attempt ADD COLUMN replay_id TEXT;
 ALTER TABLE inbox_message ADD COLUMN content TEXT;
 
 ALTER TABLE inbox_call ADD COLUMN content TEXT;
+ALTER TABLE inbox_call ADD COLUMN progress TEXT;
+
+ALTER TABLE outbox_parked_lane ADD COLUMN queue_key TEXT NOT NULL DEFAULT '-';
+ALTER TABLE outbox_parked_lane ADD COLUMN queue_rank INTEGER NOT NULL DEFAULT 0;
+ALTER TABLE outbox_parked_lane ADD COLUMN covered_by BLOB;
+ALTER TABLE outbox_parked_lane ADD COLUMN covered_id INTEGER;
+
+-- No key is empty. That condition keeps other statements from this index, in which they would read all lanes of a consumer.
+CREATE INDEX IF NOT EXISTS outbox_parked_lane_queue ON outbox_parked_lane (consumer, queue_key, queue_rank, next_attempt_at)
+    WHERE next_attempt_at IS NOT NULL AND queue_key <> '';
 
 ALTER TABLE inbox_consumer ADD COLUMN moved_at INTEGER;
 
@@ -113,5 +129,40 @@ CREATE TABLE IF NOT EXISTS outbox_release (
     declared   TEXT    NOT NULL,
     started_at INTEGER NOT NULL
 ) STRICT;
+
+-- The running jobs of queues. A row is a place only while its call has a valid lease, so none can leak.
+--   is_full  with this job, its key has reached the limit `each`
+--   spacing  the microseconds between two starts under the rate limit, or 0
+CREATE TABLE IF NOT EXISTS inbox_place (
+    consumer  TEXT    NOT NULL,
+    call_id   INTEGER NOT NULL,
+    queue_key TEXT    NOT NULL,
+    is_full   INTEGER NOT NULL,
+    spacing   INTEGER NOT NULL,
+    PRIMARY KEY (consumer, call_id)
+) STRICT, WITHOUT ROWID;
+
+-- The jobs that were enqueued for an owner. Workers never write here.
+--   name       the name of the job
+--   owner      its owner, after the tenant
+--   handle     a `JobHandle`
+--   outcome    'open', or the job's final state once retention has seen it, at `closed_at`
+CREATE TABLE IF NOT EXISTS outbox_job (
+    message_id     BLOB    PRIMARY KEY,
+    name           TEXT    NOT NULL,
+    owner          TEXT    NOT NULL,
+    handle         TEXT    NOT NULL,
+    schema_version INTEGER NOT NULL,
+    payload        TEXT    NOT NULL,
+    enqueued_at    INTEGER NOT NULL DEFAULT (CAST(unixepoch('subsec') * 1000 AS INTEGER)),
+    outcome        TEXT    NOT NULL DEFAULT 'open',
+    closed_at      INTEGER
+) STRICT;
+
+CREATE INDEX IF NOT EXISTS outbox_job_owner ON outbox_job (name, owner, message_id);
+
+CREATE INDEX IF NOT EXISTS outbox_job_open ON outbox_job (name, owner, closed_at, message_id);
+
+CREATE INDEX IF NOT EXISTS outbox_job_closed ON outbox_job (closed_at, message_id);
 
 INSERT INTO outbox_migration (version, name, compatible_from) VALUES (25, 'effects', 1);

@@ -1,6 +1,6 @@
 -- Records a failed retry: ?1 id, ?2 number of earlier failed attempts, ?3 milliseconds until the next retry, or NULL
--- for a dead message, ?4 the release that could not decode it, or NULL. Has no effect if the message is no longer the
--- first of its lane, or was requeued.
+-- for a dead message, ?4 the release that could not decode it, or NULL, ?5 number of this attempt. Has no effect if the
+-- message is no longer the first of its lane, or was requeued.
 UPDATE outbox_parked_lane
 SET waits_for = CASE
         WHEN ?3 IS NOT NULL THEN 'retry'
@@ -8,7 +8,7 @@ SET waits_for = CASE
         ELSE 'other_release'
     END,
     next_attempt_at = CAST(unixepoch('subsec') * 1000 AS INTEGER) + ?3,
-    attempts = attempts + 1,
+    attempts = ?5,
     failing_since = coalesce(failing_since, CAST(unixepoch('subsec') * 1000 AS INTEGER)),
     event_type = (SELECT failed.event_type FROM outbox_parked_message AS failed WHERE failed.id = ?1),
     schema_version = (SELECT failed.schema_version FROM outbox_parked_message AS failed WHERE failed.id = ?1),

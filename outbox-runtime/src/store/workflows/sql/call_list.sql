@@ -7,7 +7,7 @@ SELECT
     coalesce(ceil(extract(epoch FROM lease_until - clock_timestamp()) * 1000)::bigint, 0), -- only postgres
     coalesce(CAST(unixepoch('subsec') * 1000 AS INTEGER) - first_sent_at, 0), -- only sqlite
     coalesce(lease_until - CAST(unixepoch('subsec') * 1000 AS INTEGER), 0), -- only sqlite
-    last_cause
+    last_cause, progress
 FROM inbox_call
 WHERE state IN ('running', 'unknown') AND id > $1
 ORDER BY id
@@ -18,7 +18,7 @@ SELECT
     id, name, consumer, idempotency_key, message_id, call_key, state, attempts,
     coalesce(timestampdiff(MICROSECOND, first_sent_at, utc_timestamp(6)) DIV 1000, 0),
     coalesce(ceil(timestampdiff(MICROSECOND, utc_timestamp(6), lease_until) / 1000), 0),
-    last_cause
+    last_cause, progress
 FROM inbox_call
 WHERE state IN ('running', 'unknown') AND id > ?1
 ORDER BY id

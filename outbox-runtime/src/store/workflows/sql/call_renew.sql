@@ -1,7 +1,7 @@
 -- $1 id of a call, $2 its number of claims, $3 its key for the provider, $4 milliseconds until the claim ends and its
--- messages are due. Returns no row if the request must stop: the claim is not the last one, the call has a result or was
--- cancelled, or all of its messages were discarded. Otherwise, returns whether the claim was renewed. A user's transaction
--- that cancels the job can lock the call for long, and must not delay the other claims.
+-- messages are due, $5 its progress. Returns no row if the request must stop: the claim is not the last one, the call has a
+-- result or was cancelled, or all of its messages were discarded. Otherwise, returns whether the claim was renewed. A user's
+-- transaction that cancels the job can lock the call for long, and must not delay the other claims.
 
 -- on postgres
 WITH own AS MATERIALIZED (
@@ -10,7 +10,7 @@ WITH own AS MATERIALIZED (
         AND (SELECT bool_or(lane IS NOT NULL) FROM outbox_parked_message WHERE call_id = $1) IS NOT FALSE
 ),
 renewed AS (
-    UPDATE inbox_call SET lease_until = clock_timestamp() + $4::bigint * interval '1 millisecond'
+    UPDATE inbox_call SET lease_until = clock_timestamp() + $4::bigint * interval '1 millisecond', progress = $5
     WHERE id = (
         SELECT id FROM inbox_call WHERE id = (SELECT id FROM own) AND attempts = $2 AND state = 'running'
         FOR NO KEY UPDATE SKIP LOCKED
@@ -32,7 +32,7 @@ WHERE waits_for = 'retry' AND (consumer, lane) IN (
     WHERE made.id = ?1 AND made.attempts = ?2 AND made.call_key = ?3 AND made.state = 'running'
 );
 
-UPDATE inbox_call SET lease_until = CAST(unixepoch('subsec') * 1000 AS INTEGER) + ?4
+UPDATE inbox_call SET lease_until = CAST(unixepoch('subsec') * 1000 AS INTEGER) + ?4, progress = ?5
 WHERE id = ?1 AND attempts = ?2 AND call_key = ?3 AND state = 'running'
     AND (SELECT max(lane IS NOT NULL) FROM outbox_parked_message WHERE call_id = ?1) IS NOT FALSE
 RETURNING true
@@ -42,7 +42,7 @@ SELECT id FROM inbox_call FORCE INDEX (PRIMARY)
 WHERE id = ?1 AND attempts = ?2 AND call_key = ?3 AND state = 'running'
     AND (SELECT max(lane IS NOT NULL) FROM outbox_parked_message WHERE call_id = ?1) IS NOT FALSE
 FOR UPDATE SKIP LOCKED;
-UPDATE inbox_call FORCE INDEX (PRIMARY) SET lease_until = utc_timestamp(6) + INTERVAL ?4 * 1000 MICROSECOND
+UPDATE inbox_call FORCE INDEX (PRIMARY) SET lease_until = utc_timestamp(6) + INTERVAL ?4 * 1000 MICROSECOND, progress = ?5
 WHERE id = ?found.id;
 -- It has a row if the claim was renewed.
 SELECT DISTINCT parked.consumer, parked.lane

@@ -1,4 +1,4 @@
--- $1 id, $2 state, $3 key for the provider, $4 attempts, $5 lease in milliseconds, $6 last cause, $7 answer.
+-- $1 id, $2 state, $3 key for the provider, $4 attempts, $5 lease in milliseconds, $6 last cause, $7 answer, $8 progress.
 
 -- on postgres, sqlite
 UPDATE inbox_call
@@ -11,6 +11,7 @@ SET state = $2,
     lease_until = CASE WHEN ?5 > 0 THEN CAST(unixepoch('subsec') * 1000 AS INTEGER) + ?5 END, -- only sqlite
     last_cause = $6,
     answer = $7,
+    progress = $8,
     changed_at = clock_timestamp() -- only postgres
     changed_at = CAST(unixepoch('subsec') * 1000 AS INTEGER) -- only sqlite
 WHERE id = $1
@@ -24,5 +25,6 @@ SET state = ?2,
     lease_until = CASE WHEN ?5 > 0 THEN utc_timestamp(6) + INTERVAL ?5 * 1000 MICROSECOND END,
     last_cause = ?6,
     answer = ?7,
+    progress = ?8,
     changed_at = utc_timestamp(6)
 WHERE id = ?1

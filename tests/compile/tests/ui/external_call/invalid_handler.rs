@@ -5,7 +5,7 @@ struct Paid {
     id: i64,
 }
 
-#[external_call(name = "charge", on_unknown = repeat, handler(key = "{event.id}"))]
+#[external_call(name = "charge", on_unknown = operator, handler(key = "{event.id}"))]
 async fn charge(_: &Paid, _: &Call) -> Result<bool, CallError> {
     Ok(true)
 }

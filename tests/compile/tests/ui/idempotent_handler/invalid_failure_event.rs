@@ -6,7 +6,7 @@ struct Ordered {}
 #[domain_event(version = 1)]
 struct Failed {}
 
-fn by_reference(_: &Ordered) -> Failed {
+fn by_value(_: Ordered) -> Failed {
     Failed {}
 }
 
@@ -14,7 +14,7 @@ fn text(_: Envelope<Ordered>) -> String {
     String::new()
 }
 
-#[idempotent_handler(key = "{message_id}", failure_event = Failed)]
+#[idempotent_handler(key = "{message_id}", final_failure = Failed)]
 async fn a_type(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
     Ok(())
 }
@@ -29,23 +29,18 @@ async fn misplaced(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -
     Ok(())
 }
 
-#[idempotent_handler(key = "{message_id}", failure_event = by_reference)]
+#[idempotent_handler(key = "{message_id}", final_failure = by_value)]
 async fn argument(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
     Ok(())
 }
 
-#[idempotent_handler(key = "{message_id}", failure_event = text)]
+#[idempotent_handler(key = "{message_id}", final_failure = text)]
 async fn result(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
     Ok(())
 }
 
-#[idempotent_handler(key = "{message_id}", final_failure = Failed)]
-async fn a_final_type(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
-    Ok(())
-}
-
-#[idempotent_handler(key = "{message_id}", final_failure = text, failure_event = text)]
-async fn both(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+#[idempotent_handler(key = "{message_id}", failure_event = text)]
+async fn removed(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
     Ok(())
 }
 
@@ -69,11 +64,6 @@ async fn asynchronous(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>
 
 #[idempotent_handler(key = "{message_id}", final_failure = with_state)]
 async fn two_arguments(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
-    Ok(())
-}
-
-#[idempotent_handler(key = "{message_id}", final_failure = by_reference)]
-async fn like_the_handler(_: &Ordered, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
     Ok(())
 }
 

@@ -1,3 +1,5 @@
+//! The types of the event and the answer of an external call, which its attribute declares.
+
 use std::any::type_name;
 
 use serde::Serialize;
@@ -104,4 +106,16 @@ impl<T> AnswerCodec<T> {
                 )
             })
     }
+}
+
+/// A job, or an external call with `on_unknown = repeat`. Its attribute implements this for a type with the function's name.
+#[diagnostic::on_unimplemented(
+    message = "`{Self}` is not a job",
+    note = "name a function with `#[job]`, or with `#[external_call(on_unknown = repeat)]`"
+)]
+pub trait DeclaredJob: CallFor<Self::Event> + Returns<Self::Output> {
+    /// The event in its first argument.
+    type Event;
+    /// The `T` in its `Result<T, E>`.
+    type Output;
 }

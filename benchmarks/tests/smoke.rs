@@ -27,6 +27,8 @@ mod slow {
             "an import into a table",
             "write-ahead log for an event",
             "send a backlog of mails",
+            "worst delay of a job beside",
+            "with a `total`, three workers",
             "a handler with own SQL and an event, grouped",
             "a handler with a changed child",
             "ten late consumers",

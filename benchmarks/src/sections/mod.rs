@@ -28,6 +28,7 @@ pub(crate) mod memory;
 mod mysql;
 mod own_sql;
 mod peers;
+mod queues;
 mod relay;
 mod saga;
 mod slices;
@@ -76,6 +77,7 @@ const ALL: &[Section] = sections! {
     "slices", "slices beside other consumers", slices::run;
     "storage", "the bytes of an event that is stored and handled", storage::run;
     "mails", "external calls, beside job queues", mails::run;
+    "queues", "a job beside the backlog of another customer, and a limit in all workers", queues::run;
     "backlog", "the delay of events beside the backlog of another consumer", backlog::run;
     "late", "ten consumers with a backlog each, beside one", late::run;
     "delay", "from a plain commit to the handler in another process", delay::run;

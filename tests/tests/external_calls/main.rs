@@ -29,7 +29,6 @@ mod long;
 mod operators;
 #[cfg(feature = "all-tests")]
 mod order;
-#[cfg(feature = "all-tests")]
 mod queues;
 #[cfg(feature = "all-tests")]
 mod rates;

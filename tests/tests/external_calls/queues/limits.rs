@@ -39,7 +39,8 @@ async fn three_workers_reach_the_limits_and_never_exceed_them<DB: TestDatabase>(
     fill_limits(&fixture, &fixture.outbox).await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[cfg(feature = "all-tests")]
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
 async fn the_limits_hold_at_each_isolation_level_on_postgres() {
     for level in ["repeatable read", "serializable"] {

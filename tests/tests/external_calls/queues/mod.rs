@@ -1,9 +1,13 @@
 //! Jobs that take turns, unique jobs, and the jobs of an owner. Each job runs until the test lets it finish.
 
+#[cfg(feature = "all-tests")]
 mod kills;
 mod limits;
+#[cfg(feature = "all-tests")]
 mod owners;
+#[cfg(feature = "all-tests")]
 mod reads;
+#[cfg(feature = "all-tests")]
 mod turns;
 mod unique;
 

@@ -34,7 +34,9 @@ impl Call {
         )))
     }
 
-    /// The last progress of this attempt or an earlier one. `None` if there is none, or if it is not a `T`.
+    /// The last progress that this attempt or an earlier one has reported.
+    ///
+    /// Returns `None` before the first report, or if the value can't be deserialized as a `T`.
     ///
     /// After a crash, it can be some seconds older than the work. So a job that continues from it must be able to repeat
     /// its last steps.

@@ -62,7 +62,7 @@ impl<J: DeclaredJob<Event: DomainEvent>> JobInfo<J> {
         }
     }
 
-    /// The progress as a `T`. `None` if there is none, or if it is not a `T`.
+    /// Deserializes the progress. Returns `None` if it is missing, or does not fit the type `T`.
     pub fn progress<T: DeserializeOwned>(&self) -> Option<T> {
         T::deserialize(self.progress.as_ref()?).ok()
     }

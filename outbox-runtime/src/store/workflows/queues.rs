@@ -71,7 +71,8 @@ impl Store {
         pub(crate) fn remove_places(consumer: &str, call_ids: &[i64]) -> () = queue_place_remove.run;
         pub(crate) fn remove_old_places() -> () = queue_place_expire.run;
         pub(crate) fn until_next_lane(consumer: &str) -> Option<Duration> = queue_next.optional;
-        /// Some of the keys after `after` that have a due lane, in order. It is empty only if there is none.
+        /// The next keys after `after` that have a due lane, in order. MySQL returns one at a time, so only an empty result
+        /// means that all keys were read.
         pub(crate) fn next_queue_keys(consumer: &str, after: &str, most: usize) -> Vec<String> = queue_keys.all;
     }
 

@@ -9,8 +9,9 @@
 //! | to | use |
 //! |---|---|
 //! | publish events | [`macro@aggregate`], [`macro@domain_event`], [`Outbox`] and [`UnitOfWork`] |
+//! | run a command | [`Outbox::execute`], or [`Outbox::transact`] for new or several aggregates |
 //! | store children and value objects | [`macro@entity`] and [`macro@value_object`] |
-//! | answer a repeated request once | [`Outbox::begin_once`]; `axum`, with the feature of that name, has extractors |
+//! | answer a repeated request once | [`Outbox::execute_once`] and [`Outbox::transact_once`]; `axum`, with the feature of that name, has extractors |
 //! | handle events | [`macro@idempotent_handler`], [`Envelope`] and [`State`] |
 //! | skip late events, or wait for missing ones | `sequence` of [`macro@idempotent_handler`], and `sequences` for operators, with the feature of that name |
 //! | call a payment provider or another system | [`macro@external_call`], and [`external_calls`] for operators |
@@ -116,9 +117,9 @@ pub use store::{
     NamesError, OnceError, Persist, RowLock, Stores, UniqueKey, UsageError, ValueObject,
 };
 pub use unit_of_work::{
-    AggregateReport, ChangeResult, CheckReport, EventLimits, EventStatement, EventStatementBuilder,
-    IdempotencyKey, IfMatch, Once, OnceRequest, OnceUnitOfWork, Outbox, OutboxBuilder, Savepoint,
-    UnitOfWork, is_version_conflict,
+    AggregateReport, ChangeResult, CheckReport, CommandError, EventLimits, EventStatement,
+    EventStatementBuilder, IdempotencyKey, IfMatch, Once, OnceRequest, OnceUnitOfWork, Outbox,
+    OutboxBuilder, Savepoint, UnitOfWork, is_version_conflict,
 };
 
 /// A result whose error is [`Error`] by default.

@@ -11,7 +11,7 @@ pub use crate::handler::{
 pub use crate::saga::{Next, SagaContext};
 pub use crate::store::{Backend, Stores};
 pub use crate::typed_id;
-pub use crate::unit_of_work::{Outbox, UnitOfWork};
+pub use crate::unit_of_work::{CommandError, Outbox, UnitOfWork};
 pub use crate::{Error, Result};
 pub use outbox_macros::{
     aggregate, domain_event, external_call, idempotent_handler, job, saga, value_object,

@@ -3,6 +3,7 @@ use axum::response::{IntoResponse, Response};
 
 use crate::error::error_text;
 use crate::store::Error;
+use crate::unit_of_work::CommandError;
 
 /// The HTTP status for an error. [`Error::http_status`] has the list.
 ///
@@ -25,6 +26,16 @@ impl IntoResponse for Error {
         match self.taken_key() {
             Some(key) => (status, format!("`{key}` is already taken")).into_response(),
             None => (status, text).into_response(),
+        }
+    }
+}
+
+/// The response of the closure's error, or of the runtime's.
+impl<E: IntoResponse> IntoResponse for CommandError<E> {
+    fn into_response(self) -> Response {
+        match self {
+            Self::Rejected(error) => error.into_response(),
+            Self::Store(error) => error.into_response(),
         }
     }
 }

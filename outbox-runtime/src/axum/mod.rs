@@ -17,7 +17,7 @@
 //! use outbox_runtime::{IdempotencyKey, MessageContext};
 //!
 //! async fn place_order(context: MessageContext, key: IdempotencyKey) {
-//!     // pass both to `Outbox::begin_once`
+//!     // pass both to `Outbox::transact_once`
 //! }
 //!
 //! let router: Router = Router::new().route("/orders", post(place_order));

@@ -14,9 +14,11 @@
 //! - `group/` lets the units of work of several handlers share their statements.
 //! - `once/` adds the key and the answer of a request to the transaction.
 //! - `retry.rs` repeats an operation after a conflict, and `retry_lock.rs` lets its last attempt lock its aggregates.
+//! - `command/` begins, commits and repeats a unit of work in one call.
 //! - `forgotten/` finds changes that are dropped by mistake, and commits that a retry would repeat.
 
 mod aggregates;
+mod command;
 mod events;
 mod forgotten;
 mod group;
@@ -35,6 +37,7 @@ pub use aggregates::if_match::IfMatch;
 pub(crate) use aggregates::report::Section;
 pub use aggregates::report::{AggregateReport, CheckReport};
 pub use aggregates::update::ChangeResult;
+pub use command::CommandError;
 pub(crate) use events::copies::CopiedEvents;
 pub use events::event_statement::{EventStatement, EventStatementBuilder};
 pub use events::limits::EventLimits;

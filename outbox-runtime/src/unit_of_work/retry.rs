@@ -9,13 +9,14 @@ use crate::policy::backoff::Backoff;
 use crate::store::{self, Backend, ConflictMark, UsageError};
 
 /// Maximum number of attempts of [`Outbox::retry`], including the first one.
-const MAX_ATTEMPTS: u32 = 10;
+pub(super) const MAX_ATTEMPTS: u32 = 10;
 /// Maximum number of attempts that fail to add the same id. After a race, the next attempt finds the aggregate.
 const MAX_LOST_RACES: usize = 3;
 const BACKOFF: Backoff = Backoff::new(Duration::from_millis(2), Duration::from_millis(200));
 
 impl<DB: Backend> Outbox<DB> {
-    /// Runs an operation, and retries it after a version conflict or a serialization failure.
+    /// Runs an operation, and retries it after a version conflict or a serialization failure. Use it around
+    /// [`begin`](Self::begin); [`execute`](Self::execute) and [`transact`](Self::transact) retry without it.
     ///
     /// It makes up to 10 attempts, with exponential backoff and jitter (2 to 400 ms). The operation must
     /// begin a new unit of work and load its aggregates in each attempt. Its error can be any type that wraps
@@ -102,13 +103,27 @@ where
     E: StdError + From<store::Error> + 'static,
     F: Future<Output = Result<T, E>>,
 {
+    let is_conflict =
+        |error: &E, _: &Notes| is_version_conflict(error) || is_serialization_failure(error);
+    repeat(move |_| operation(), is_conflict).await
+}
+
+/// Runs the attempts of [`retry`] or of a command. `operation` gets the number of the attempt, from 1.
+pub(super) async fn repeat<T, E, F>(
+    mut operation: impl FnMut(u32) -> F,
+    is_conflict: fn(&E, &Notes) -> bool,
+) -> Result<T, E>
+where
+    E: From<store::Error>,
+    F: Future<Output = Result<T, E>>,
+{
     let (mut races, mut attempts, mut conflict) = (LostRaces::default(), 0, None);
     loop {
         attempts += 1;
         // The result ends with this block, so it need not be `Send`.
         {
             let to_lock = conflict.take_if(|_| attempts == MAX_ATTEMPTS);
-            let mut attempt = pin!(scoped_with(to_lock, operation()));
+            let mut attempt = pin!(scoped_with(to_lock, operation(attempts)));
             let result = attempt.as_mut().await;
             let notes = Notes::of(attempt);
             if notes.has_committed {
@@ -119,10 +134,9 @@ where
                 notes.check_dropped().map_err(store::Error::from)?;
                 return result;
             };
+            let repeats =
+                is_conflict(error, &notes) || notes.lost_race.is_some_and(|id| races.repeats(id));
             conflict = notes.conflict.or(conflict);
-            let repeats = is_version_conflict(error)
-                || is_serialization_failure(error)
-                || notes.lost_race.is_some_and(|id| races.repeats(id));
             if repeats && notes.has_committed {
                 let mistake = UsageError::ConflictAfterCommit { mark: ConflictMark };
                 return Err(store::Error::from(mistake).into());

@@ -41,6 +41,8 @@ pub(crate) struct RetryLock {
     /// In the last attempt, the conflict of the unit of work that had its number before.
     pub(super) conflict: Option<Box<Conflict>>,
     pub(super) is_taken: bool,
+    /// Whether it belongs to a command whose first attempt has failed.
+    pub(super) is_repeated: bool,
     saved: Vec<Saved>,
 }
 

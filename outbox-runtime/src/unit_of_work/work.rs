@@ -4,7 +4,7 @@ use std::sync::Arc;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::forgotten::{Changes, Tracker, note_begin};
+use super::forgotten::{Changes, Tracker, note_begin, note_error};
 use super::group::PendingCommits;
 use super::outbox::Outbox;
 use super::retry_lock::RetryLock;
@@ -329,6 +329,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
         written
             .inspect_err(|error| self.outbox.notice(error))
             .map_err(|error| self.explain(error))
+            .inspect_err(note_error)
     }
 
     /// Replaces the error of a write by a better one, if this unit of work is the cause.

@@ -11,6 +11,8 @@ mod atomicity;
 mod cancelled;
 #[cfg(feature = "postgres")]
 mod changed_column;
+#[cfg(feature = "all-tests")]
+mod commands;
 mod concurrency;
 #[cfg(feature = "sqlite")]
 mod ended;

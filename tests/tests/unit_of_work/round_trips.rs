@@ -74,6 +74,16 @@ async fn each_shape_has_the_expected_round_trips() {
         "loading one aggregate and saving it with an event"
     );
 
+    let deposit = |account: &mut Account| account.deposit(1);
+    let (context, a) = (MessageContext::new, id("a"));
+    bank.outbox.execute(context(), &a, deposit).await.unwrap();
+    assert_eq!(bank.trips.take(), 2, "the same with `execute`");
+    let transaction = bank
+        .outbox
+        .transact(context(), async |uow| uow.update(&a, deposit).await);
+    transaction.await.unwrap();
+    assert_eq!(bank.trips.take(), 2, "the same with `transact`");
+
     bank.change(&["a"], 20).await;
     bank.trips.take();
     bank.change(&["a"], 20).await;

@@ -31,8 +31,8 @@ pub enum UsageError {
     SecondTransaction,
     /// An attempt of [`retry`](crate::Outbox::retry) has committed, and then had a conflict. That commit is stored.
     #[error(
-        "`retry` had a conflict after a commit, which another attempt would repeat; use one unit of work, or one `retry` \
-         for each{COMMIT_STANDS}"
+        "`retry` or `transact` had a conflict after a commit, which another attempt would repeat; use one unit of \
+         work, or one call for each{COMMIT_STANDS}"
     )]
     #[non_exhaustive]
     ConflictAfterCommit {

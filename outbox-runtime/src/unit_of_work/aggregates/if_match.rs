@@ -4,7 +4,8 @@ use crate::domain::Aggregate;
 use crate::store::{Backend, Error, Stores};
 use crate::unit_of_work::work::UnitOfWork;
 
-/// The versions of an aggregate that a client accepts, for [`UnitOfWork::get_if_match`].
+/// The versions of an aggregate that a client accepts, for [`Outbox::execute`](crate::Outbox::execute) and
+/// [`UnitOfWork::get_if_match`].
 ///
 /// With the feature `axum`, it is an extractor for the header `If-Match`. The entity tag of version 7 is `"7"`.
 ///
@@ -70,6 +71,17 @@ impl IfMatch {
         self
     }
 
+    pub(in crate::unit_of_work) fn check<A: Aggregate>(&self, aggregate: &A) -> Result<(), Error> {
+        match aggregate.root().version() {
+            version if self.accepts(version) => Ok(()),
+            version => Err(Error::VersionMismatch {
+                aggregate_type: A::TYPE,
+                version,
+                is_weak: self.weak.contains(&version),
+            }),
+        }
+    }
+
     fn accepts(&self, version: i64) -> bool {
         self.versions
             .as_ref()
@@ -120,14 +132,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     {
         let seen = seen.into();
         let aggregate = self.get_for_update::<A>(id).await?;
-        match aggregate.root().version() {
-            version if seen.accepts(version) => Ok(aggregate),
-            version => Err(Error::VersionMismatch {
-                aggregate_type: A::TYPE,
-                version,
-                is_weak: seen.weak.contains(&version),
-            }),
-        }
+        seen.check(&aggregate)?;
+        Ok(aggregate)
     }
 }
 

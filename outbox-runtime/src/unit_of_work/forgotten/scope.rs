@@ -11,6 +11,7 @@ use super::report::Forgotten;
 use crate::domain::{FirstEvent, Stamp};
 use crate::lock::lock;
 use crate::store::{Error, UsageError};
+use crate::unit_of_work::retry::{is_serialization_failure, is_version_conflict};
 use crate::unit_of_work::retry_lock::{Conflict, RetryLock};
 
 tokio::task_local! {
@@ -27,6 +28,8 @@ pub(crate) struct Notes {
     pub(crate) has_committed: bool,
     /// The hash of an id that was not found, and whose `add` then failed with [`Error::AlreadyExists`].
     pub(crate) lost_race: Option<u64>,
+    /// Whether the latest error of a unit of work is a version conflict or a serialization failure.
+    pub(crate) has_conflict: bool,
     /// The last version conflict. The last attempt of `retry` begins with that of an earlier one.
     pub(crate) conflict: Option<Box<Conflict>>,
     /// The number of units of work that have begun.
@@ -101,15 +104,18 @@ impl Notes {
         }
     }
 
-    /// Records whether the latest error is a lost race.
+    /// Records whether the latest error is a conflict or a lost race.
     pub(crate) fn add_error(&mut self, error: &Error) {
+        // It only follows from the earlier error.
+        if let Error::MustRollBack = error {
+            return;
+        }
+        self.has_conflict = is_version_conflict(error) || is_serialization_failure(error);
         self.lost_race = match error {
             Error::AlreadyExists {
                 aggregate_type,
                 aggregate_id,
             } => Some(hash(aggregate_type, aggregate_id)).filter(|id| self.misses.contains(id)),
-            // It only follows from the earlier error.
-            Error::MustRollBack => self.lost_race,
             _ => None,
         };
     }

@@ -19,13 +19,15 @@ struct Order {
     root: AggregateRoot, // the version and the raised events
 }
 
-async fn place(outbox: &Outbox<Sqlite>, mut order: Order) -> Result<()> {
-    let order_id = order.id.clone();
-    order.raise(OrderPlaced { order_id });
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    uow.add(&mut order).await?;
-    uow.commit().await?; // stores the order and its event in one transaction
-    Ok(())
+async fn place(outbox: &Outbox<Sqlite>, id: &str) -> Result<()> {
+    outbox
+        .transact(MessageContext::new(), async |uow| {
+            let mut order = Order::new(id);
+            let order_id = order.id.clone();
+            order.raise(OrderPlaced { order_id });
+            uow.add(&mut order).await
+        })
+        .await // stores the order and its event in one transaction
 }
 
 #[idempotent_handler(consumer = "confirm-order", key = "{event.order_id}")]
@@ -35,6 +37,14 @@ async fn confirm(event: Envelope<OrderPlaced>, uow: &mut UnitOfWork<'_, Sqlite>)
 // ANCHOR_END: attributes
 
 impl Order {
+    fn new(id: &str) -> Self {
+        Self {
+            id: id.to_owned(),
+            confirmed: false,
+            root: AggregateRoot::new(),
+        }
+    }
+
     fn confirm(&mut self) {
         self.confirmed = true;
         println!("{} is confirmed", self.id);
@@ -52,12 +62,8 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
     let outbox = Outbox::new("shop", pool);
     outbox.migrate().await?; // creates the outbox and inbox tables
 
-    let order = Order {
-        id: std::env::args().nth(1).unwrap_or("order-1".to_owned()),
-        confirmed: false,
-        root: AggregateRoot::new(),
-    };
-    match place(&outbox, order).await {
+    let id = std::env::args().nth(1).unwrap_or("order-1".to_owned());
+    match place(&outbox, &id).await {
         Err(Error::AlreadyExists { .. }) => {} // an earlier run has placed it
         result => result?,
     }

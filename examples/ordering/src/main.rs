@@ -46,8 +46,8 @@ async fn main() -> Result<(), Failure> {
 async fn run_requests(outbox: &Outbox<Sqlite>) -> Result<(), Failure> {
     // Two requests of a new buyer at the same time.
     let (payer, _) = tokio::try_join!(
-        outbox.retry(|| register_card(outbox, "ada", "card-1")),
-        outbox.retry(|| register_card(outbox, "ada", "card-2")),
+        register_card(outbox, "ada", "card-1"),
+        register_card(outbox, "ada", "card-2"),
     )?;
     let buyer_id = payer.buyer_id.clone();
     let methods = load_buyer(outbox, &buyer_id).await?.method_count();
@@ -63,10 +63,9 @@ async fn run_requests(outbox: &Outbox<Sqlite>) -> Result<(), Failure> {
         return Err("the order must have three items".into());
     };
     for (item, quantity) in [(bulb, Some(Quantity::try_from(4)?)), (rug, None)] {
-        let change = || set_quantity(outbox, &id, item, quantity);
-        outbox.retry(change).await?;
+        set_quantity(outbox, &id, item, quantity).await?;
     }
-    let total_cents = outbox.retry(|| place_order(outbox, &id)).await?;
+    let total_cents = place_order(outbox, &id).await?;
     println!("order {id} is placed for {total_cents} cents");
 
     if let Err(error) = set_quantity(outbox, &id, lamp, None).await {
@@ -77,7 +76,7 @@ async fn run_requests(outbox: &Outbox<Sqlite>) -> Result<(), Failure> {
     let spent = timeout(limit, wait_for_spending(outbox, &buyer_id, 0)).await??;
     println!("buyer {buyer_id} has spent {spent} cents");
 
-    outbox.retry(|| cancel_order(outbox, &id)).await?;
+    cancel_order(outbox, &id).await?;
     let spent = timeout(limit, wait_for_spending(outbox, &buyer_id, spent)).await??;
     println!("after the cancellation, buyer {buyer_id} has spent {spent} cents");
     Ok(())

@@ -93,12 +93,14 @@ impl From<Quantity> for i32 {
 }
 
 #[value_object]
+#[derive(Clone)]
 pub(crate) struct Payer {
     pub(crate) buyer_id: BuyerId,
     pub(crate) payment_method_id: PaymentMethodId,
 }
 
 #[value_object]
+#[derive(Clone)]
 pub(crate) struct Address {
     pub(crate) street: String,
     pub(crate) city: String,

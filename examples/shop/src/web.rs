@@ -3,7 +3,7 @@ use axum::http::StatusCode;
 use axum::routing::post;
 use axum::{Json, Router};
 use outbox_runtime::prelude::*;
-use outbox_runtime::{IdempotencyKey, IfMatch, Once, OnceRequest};
+use outbox_runtime::{IdempotencyKey, IfMatch, OnceRequest};
 use serde::{Deserialize, Serialize};
 
 use crate::db::Outbox;
@@ -30,14 +30,13 @@ async fn place(
 ) -> Result<String> {
     // This service has no login. Yours passes the user's id instead of "anonymous".
     let request = OnceRequest::new("orders.place", "anonymous", key.as_ref(), &new)?;
-    match outbox.begin_once(context, &request).await? {
-        Once::Done(id) => Ok(id),
-        Once::New(mut uow) => {
+    outbox
+        .transact_once(context, &request, async |uow| {
             let mut order = Order::place(&new.email, new.cents);
             uow.add(&mut order).await?;
-            uow.commit(order.id.to_string()).await
-        }
-    }
+            Ok(order.id.to_string())
+        })
+        .await
 }
 
 async fn pay(
@@ -45,16 +44,12 @@ async fn pay(
     context: MessageContext,
     Path(id): Path<OrderId>,
     seen: Option<IfMatch>,
-) -> Result<(StatusCode, &'static str)> {
-    let mut uow = outbox.begin(context).await?;
+) -> Result<&'static str, CommandError<(StatusCode, &'static str)>> {
+    let refusal = |NotOpen| (StatusCode::CONFLICT, "the order is not open");
+    let pay = |order: &mut Order| order.pay().map_err(refusal);
     let seen = seen.map(IfMatch::accept_weak);
-    let mut order = uow.get_if_match::<Order>(&id, seen).await?;
-    if let Err(NotOpen) = order.pay() {
-        return Ok((StatusCode::CONFLICT, "the order is not open"));
-    }
-    uow.save(&mut order).await?;
-    uow.commit().await?;
-    Ok((StatusCode::OK, "paid"))
+    outbox.execute(context, (&id, seen), pay).await?;
+    Ok("paid")
 }
 
 #[derive(Serialize, sqlx::FromRow)]
@@ -66,6 +61,6 @@ struct Listed {
 }
 
 async fn list(WebState(outbox): WebState<Outbox>) -> Result<Json<Vec<Listed>>> {
-    let newest = sqlx::query_as("SELECT * FROM orders ORDER BY id DESC LIMIT 50");
-    Ok(Json(newest.fetch_all(outbox.pool()).await?))
+    let sql = "SELECT id, cents, status, version FROM orders ORDER BY id DESC LIMIT 50";
+    Ok(Json(sqlx::query_as(sql).fetch_all(outbox.pool()).await?))
 }

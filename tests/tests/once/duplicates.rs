@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use futures_util::future::try_join_all;
 use outbox_runtime::prelude::*;
-use outbox_runtime::{IdempotencyKey, Once, OnceError, OnceRequest};
+use outbox_runtime::{IdempotencyKey, OnceError, OnceRequest};
 use outbox_tests::bank::{Account, AccountId, BankDb, id};
 use outbox_tests::{Fixture, on_each_database};
 
@@ -63,18 +63,12 @@ async fn deposit_once<DB: Stores<Account>>(
     (id, cents): (AccountId, i64),
 ) -> Result<i64> {
     let request = OnceRequest::new("accounts.deposit", user, key, &(&id, cents))?;
-    let attempt = || async {
-        match outbox.begin_once(MessageContext::new(), &request).await? {
-            Once::Done(balance) => Ok(balance),
-            Once::New(mut uow) => {
-                let mut account = uow.get::<Account>(&id).await?;
-                account.deposit(cents);
-                uow.save(&mut account).await?;
-                uow.commit(account.cents()).await
-            }
-        }
-    };
-    outbox.retry(attempt).await
+    let context = MessageContext::new();
+    let command = outbox.execute_once(context, &request, &id, |account: &mut Account| {
+        account.deposit(cents);
+        Ok::<_, Error>(account.cents())
+    });
+    Ok(command.await?)
 }
 // ANCHOR_END: deposit
 

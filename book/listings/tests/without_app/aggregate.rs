@@ -32,8 +32,6 @@ pub struct QuantityChanged {
 }
 
 // ANCHOR: order
-use outbox_runtime::entity; // not in the prelude
-
 #[aggregate(table = "orders", events(OrderPlaced, ItemRemoved, QuantityChanged))]
 pub struct Order {
     #[aggregate(sequence = "order_ids")]
@@ -47,6 +45,7 @@ pub struct Order {
 }
 
 #[entity]
+#[derive(Clone)]
 pub struct OrderItem {
     #[entity(id)]
     sku: String,
@@ -54,6 +53,7 @@ pub struct OrderItem {
 }
 
 #[value_object]
+#[derive(Clone)]
 pub struct Address {
     street: String,
     city: String,
@@ -161,24 +161,26 @@ where
     let items = vec![item("rug"), item("lamp"), item("bulb")];
 
     // ANCHOR: add
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    let id = uow.next_id::<Order>().await?;
-    let mut order = Order::place(id, address, items);
-    uow.add(&mut order).await?;
-    uow.commit().await?; // the order, its items and OrderPlaced
+    let id = outbox
+        .transact(MessageContext::new(), async |uow| -> Result<_> {
+            let id = uow.next_id::<Order>().await?;
+            uow.add(&mut Order::place(id, address, items)).await?;
+            Ok(id)
+        })
+        .await?; // the order, its items and OrderPlaced
     // ANCHOR_END: add
 
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    uow.update(&id, |order: &mut Order| order.remove_item("lamp"))
-        .await??;
-    uow.commit().await?; // deletes one item, and stores ItemRemoved
+    let remove_lamp = |order: &mut Order| order.remove_item("lamp");
+    outbox
+        .execute(MessageContext::new(), &id, remove_lamp)
+        .await?;
 
-    // ANCHOR: remove
     let mut uow = outbox.begin(MessageContext::new()).await?;
+    // ANCHOR: remove
     let mut order = uow.get::<Order>(&id).await?;
     uow.remove(&mut order).await?;
-    uow.commit().await?;
     // ANCHOR_END: remove
+    uow.commit().await?;
     let skus: Vec<&str> = order.items.iter().map(|item| item.sku.as_str()).collect();
     assert_eq!(skus, ["bulb", "rug"]);
     assert_eq!(order.ship_to.city, "York");
@@ -351,18 +353,20 @@ async fn find_buyer(uow: &mut UnitOfWork<'_, Postgres>, login: &str) -> Result<O
 
 // ANCHOR: find_or_create
 async fn find_or_create(outbox: &Outbox<Postgres>, login: &str) -> Result<i64> {
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    if let Some(buyer) = uow.find_by(Buyer::by_login(login)).await? {
-        return Ok(buyer.id);
-    }
-    let mut buyer = Buyer {
-        id: uow.next_id::<Buyer>().await?,
-        login: login.to_owned(),
-        root: AggregateRoot::new(),
-    };
-    uow.add(&mut buyer).await?;
-    uow.commit().await?;
-    Ok(buyer.id)
+    outbox
+        .transact(MessageContext::new(), async |uow| {
+            if let Some(buyer) = uow.find_by(Buyer::by_login(login)).await? {
+                return Ok(buyer.id);
+            }
+            let mut buyer = Buyer {
+                id: uow.next_id::<Buyer>().await?,
+                login: login.to_owned(),
+                root: AggregateRoot::new(),
+            };
+            uow.add(&mut buyer).await?;
+            Ok(buyer.id)
+        })
+        .await
 }
 // ANCHOR_END: find_or_create
 
@@ -453,7 +457,7 @@ async fn an_invoice_of_a_tenant_is_archived() -> Result<()> {
 #[ignore = "needs PostgreSQL"]
 async fn two_requests_create_one_buyer() -> Result<()> {
     let outbox = shop().await?;
-    let request = || outbox.retry(|| find_or_create(&outbox, "ada"));
+    let request = || find_or_create(&outbox, "ada");
     let (first, second) = tokio::try_join!(request(), request())?;
     assert_eq!(first, second);
     assert_eq!(count(outbox.pool(), "SELECT count(*) FROM buyers").await, 1);

@@ -33,15 +33,32 @@ async fn edit(
     Path(id): Path<i64>,
     seen: IfMatch,
     text: String,
-) -> Result<impl IntoResponse> {
-    let mut uow = outbox.begin(context).await?;
-    let mut article = uow.get_if_match::<Article>(&id, seen.accept_weak()).await?;
-    article.text = text;
-    uow.save(&mut article).await?;
-    uow.commit().await?;
-    Ok(etag(article.root().version()))
+) -> Result<()> {
+    let change = |article: &mut Article| article.text = text;
+    outbox
+        .execute(context, (&id, seen.accept_weak()), change)
+        .await
 }
 // ANCHOR_END: endpoints
+
+async fn edit_with_tag(
+    WebState(outbox): WebState<Outbox<Postgres>>,
+    context: MessageContext,
+    Path(id): Path<i64>,
+    seen: IfMatch,
+    text: String,
+) -> Result<impl IntoResponse> {
+    // ANCHOR: tag
+    outbox
+        .transact(context, async |uow| {
+            let mut article = uow.get_if_match::<Article>(&id, seen.accept_weak()).await?;
+            article.text = text;
+            uow.save(&mut article).await?;
+            Ok(etag(article.root().version()))
+        })
+        .await
+    // ANCHOR_END: tag
+}
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
@@ -51,7 +68,7 @@ async fn only_an_edit_of_the_current_version_is_stored() -> Result<(), Box<dyn s
     let outbox = Outbox::new("wiki", book_listings::postgres("edits", tables).await);
     outbox.migrate().await?;
     let router = Router::new()
-        .route("/{id}", get(show).put(edit))
+        .route("/{id}", get(show).put(edit_with_tag).patch(edit))
         .with_state(outbox);
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await?;
     let (address, client) = (
@@ -89,5 +106,10 @@ async fn only_an_edit_of_the_current_version_is_stored() -> Result<(), Box<dyn s
     let shown = client.get(format!("http://{address}/1")).send().await?;
     assert_eq!(shown.headers()["etag"], r#""4""#);
     assert_eq!(shown.text().await?, "*");
+    for status in [200, 412] {
+        let request = client.patch(format!("http://{address}/1"));
+        let response = request.header("if-match", r#"W/"4""#).send().await?;
+        assert_eq!(response.status(), status);
+    }
     Ok(())
 }

@@ -40,7 +40,7 @@ impl Account {
         }
     }
 
-    pub fn change(&mut self, cents: i64) -> Result<(), InsufficientFunds> {
+    pub fn change(&mut self, cents: i64) -> Result<i64, InsufficientFunds> {
         if self.balance_cents + cents < 0 {
             return Err(InsufficientFunds);
         }
@@ -49,7 +49,7 @@ impl Account {
             account_id: self.id.clone(),
             cents,
         });
-        Ok(())
+        Ok(self.balance_cents)
     }
 }
 
@@ -69,25 +69,49 @@ async fn transfer(
     cents: u32,
 ) -> Result<(), TransferError> {
     let cents = i64::from(cents);
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    uow.update(from, |account: &mut Account| account.change(-cents))
-        .await??;
-    uow.update(to, |account: &mut Account| account.change(cents))
-        .await??;
-    uow.commit().await?;
-    Ok(())
+    outbox
+        .transact(MessageContext::new(), async |uow| {
+            uow.update(from, |account: &mut Account| account.change(-cents))
+                .await??;
+            uow.update(to, |account: &mut Account| account.change(cents))
+                .await??;
+            Ok(())
+        })
+        .await
 }
 // ANCHOR_END: transfer
 
-async fn transfer_with_retry(
-    outbox: &Outbox<Postgres>,
-    from: &AccountId,
-    to: &AccountId,
-    cents: u32,
-) -> Result<(), TransferError> {
-    // ANCHOR: retry
-    outbox.retry(|| transfer(outbox, from, to, cents)).await?;
-    // ANCHOR_END: retry
+// ANCHOR: merge
+impl<E> From<CommandError<E>> for TransferError
+where
+    Self: From<E>,
+{
+    fn from(error: CommandError<E>) -> Self {
+        error.merge()
+    }
+}
+// ANCHOR_END: merge
+
+async fn withdraw(outbox: &Outbox<Postgres>, id: AccountId) -> Result<i64, TransferError> {
+    let context = MessageContext::new();
+    // ANCHOR: execute
+    let balance = outbox
+        .execute(context, &id, |account: &mut Account| account.change(-500))
+        .await?;
+    // ANCHOR_END: execute
+    Ok(balance)
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_command_returns_its_value_or_its_error() -> Result<(), TransferError> {
+    let outbox = bank().await?;
+    assert_eq!(withdraw(&outbox, AccountId::from(1)).await?, 9_500);
+    assert!(matches!(
+        withdraw(&outbox, AccountId::from(2)).await,
+        Err(TransferError::InsufficientFunds(_))
+    ));
+    assert_eq!(balance(&outbox, 1).await?, 9_500);
     Ok(())
 }
 
@@ -138,8 +162,8 @@ async fn transfers_balance_on_postgres() -> Result<(), TransferError> {
     ));
     // Both begin from the same versions; the slower one meets a conflict and repeats.
     let (one, two) = tokio::join!(
-        transfer_with_retry(&outbox, &first, &second, 4_000),
-        transfer_with_retry(&outbox, &first, &second, 500)
+        transfer(&outbox, &first, &second, 4_000),
+        transfer(&outbox, &first, &second, 500)
     );
     one?;
     two?;
@@ -154,11 +178,14 @@ async fn a_loaded_account_is_saved() -> Result<(), TransferError> {
     let outbox = bank().await?;
     let id = AccountId::from(1);
     // ANCHOR: save
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    let mut account = uow.get::<Account>(&id).await?;
-    account.change(-500)?;
-    uow.save(&mut account).await?;
-    uow.commit().await?;
+    let attempt = || async {
+        let mut uow = outbox.begin(MessageContext::new()).await?;
+        let mut account = uow.get::<Account>(&id).await?;
+        account.change(-500)?;
+        uow.save(&mut account).await?;
+        uow.commit().await.map_err(TransferError::from)
+    };
+    outbox.retry(attempt).await?;
     // ANCHOR_END: save
     assert_eq!(balance(&outbox, 1).await?, 9_500);
     assert_eq!(balance(&outbox, 2).await?, 0);
@@ -185,14 +212,17 @@ async fn own_sql_shares_the_transaction() -> Result<(), Box<dyn std::error::Erro
     let outbox = bank().await?;
     let id = AccountId::from(1);
     // ANCHOR: sql
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    uow.update(&id, |account: &mut Account| account.change(-500))
-        .await??;
-    sqlx::query("INSERT INTO audit (note) VALUES ($1)")
-        .bind("500 cents went out")
-        .execute(uow.connection().await?)
-        .await?;
-    uow.commit().await?; // the account, the event and the note
+    outbox
+        .transact(MessageContext::new(), async |uow| -> anyhow::Result<_> {
+            uow.update(&id, |account: &mut Account| account.change(-500))
+                .await??;
+            sqlx::query("INSERT INTO audit (note) VALUES ($1)")
+                .bind("500 cents went out")
+                .execute(uow.connection().await?)
+                .await?;
+            Ok(())
+        })
+        .await?; // the account, the event and the note
     // ANCHOR_END: sql
     assert_eq!(count(outbox.pool(), "SELECT count(*) FROM audit").await, 1);
     Ok(())
@@ -231,10 +261,11 @@ async fn a_savepoint_rolls_back_a_part() -> Result<(), Box<dyn std::error::Error
 async fn an_event_needs_no_aggregate() -> Result<(), Error> {
     let outbox = bank().await?;
     let day = "2026-02-24".to_owned();
+    let context = MessageContext::new();
     // ANCHOR: raise
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    uow.raise(DayClosed { day })?;
-    uow.commit().await?;
+    outbox
+        .transact(context, async |uow| uow.raise(DayClosed { day }))
+        .await?;
     // ANCHOR_END: raise
     assert_eq!(
         count(outbox.pool(), "SELECT count(*) FROM outbox_message").await,
@@ -357,8 +388,8 @@ async fn a_context_is_inherited_by_events() -> Result<(), Error> {
         .causation_id("request 7f3a") // the direct cause
         .traceparent("00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01")
         .header("user", "ada");
-    let mut uow = outbox.begin(context).await?;
     // ANCHOR_END: context
+    let mut uow = outbox.begin(context).await?;
     uow.raise(DayClosed {
         day: "2026-02-24".to_owned(),
     })?;

@@ -12,29 +12,21 @@ use crate::handlers::Mailer;
 use crate::order::{NotOpen, Order};
 use crate::payouts::Bank;
 
-// `retry` needs a type that implements `std::error::Error`, so not `anyhow::Error`.
-#[derive(Debug, thiserror::Error)]
-enum PayError {
-    #[error(transparent)]
-    Store(#[from] Error),
-    #[error(transparent)]
-    NotOpen(#[from] NotOpen),
-}
-
 async fn place(outbox: &Outbox<Postgres>, email: &str, cents: i64) -> Result<Uuid> {
-    let mut order = Order::new(email, cents);
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    uow.add(&mut order).await?;
-    uow.commit().await?;
-    Ok(order.id)
+    // Commits after `Ok`. If the error type is ambiguous, write `async |uow| -> Result<_> {`.
+    outbox
+        .transact(MessageContext::new(), async |uow| {
+            let mut order = Order::new(email, cents);
+            uow.add(&mut order).await?;
+            Ok(order.id)
+        })
+        .await
 }
 
-async fn pay(outbox: &Outbox<Postgres>, id: Uuid) -> Result<(), PayError> {
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    // Loads, changes and saves. If the closure returns `()`, write one `?`.
-    uow.update(&id, |order: &mut Order| order.pay()).await??;
-    uow.commit().await?;
-    Ok(())
+async fn pay(outbox: &Outbox<Postgres>, id: Uuid) -> Result<(), CommandError<NotOpen>> {
+    // Loads, changes, saves and commits. The closure returns a `Result` or `()`.
+    let change = |order: &mut Order| order.pay();
+    outbox.execute(MessageContext::new(), &id, change).await
 }
 
 #[tokio::main]
@@ -48,7 +40,7 @@ async fn main() -> anyhow::Result<()> {
 
     // In a real service, your endpoints make these three calls.
     let id = place(&outbox, "ada@example.com", 900).await?;
-    outbox.retry(|| pay(&outbox, id)).await?;
+    pay(&outbox, id).await?;
     payouts::request(&outbox, 500).await?;
 
     let app = App::new(outbox).database_broker();

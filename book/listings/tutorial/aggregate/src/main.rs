@@ -13,10 +13,13 @@ async fn main() -> anyhow::Result<()> {
     let outbox = shop::db::outbox(pool)?;
     outbox.migrate().await?;
 
-    let mut order = Order::place("ada@example.com", 900);
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    uow.add(&mut order).await?;
-    uow.commit().await?;
-    println!("placed {}", order.id);
+    let id = outbox
+        .transact(MessageContext::new(), async |uow| -> Result<_> {
+            let mut order = Order::place("ada@example.com", 900);
+            uow.add(&mut order).await?;
+            Ok(order.id)
+        })
+        .await?;
+    println!("placed {id}");
     Ok(())
 }

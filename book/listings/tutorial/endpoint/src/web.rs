@@ -26,26 +26,24 @@ async fn place(
     context: MessageContext,
     Json(new): Json<NewOrder>,
 ) -> Result<String> {
-    let mut order = Order::place(&new.email, new.cents);
-    let mut uow = outbox.begin(context).await?;
-    uow.add(&mut order).await?;
-    uow.commit().await?;
-    Ok(order.id.to_string())
+    outbox
+        .transact(context, async |uow| {
+            let mut order = Order::place(&new.email, new.cents);
+            uow.add(&mut order).await?;
+            Ok(order.id.to_string())
+        })
+        .await
 }
 
 async fn pay(
     WebState(outbox): WebState<Outbox>,
     context: MessageContext,
     Path(id): Path<OrderId>,
-) -> Result<(StatusCode, &'static str)> {
-    let mut uow = outbox.begin(context).await?;
-    let mut order = uow.get::<Order>(&id).await?;
-    if let Err(NotOpen) = order.pay() {
-        return Ok((StatusCode::CONFLICT, "the order is not open"));
-    }
-    uow.save(&mut order).await?;
-    uow.commit().await?;
-    Ok((StatusCode::OK, "paid"))
+) -> Result<&'static str, CommandError<(StatusCode, &'static str)>> {
+    let refusal = |NotOpen| (StatusCode::CONFLICT, "the order is not open");
+    let pay = |order: &mut Order| order.pay().map_err(refusal);
+    outbox.execute(context, &id, pay).await?;
+    Ok("paid")
 }
 
 #[derive(Serialize, sqlx::FromRow)]
@@ -57,6 +55,6 @@ struct Listed {
 }
 
 async fn list(WebState(outbox): WebState<Outbox>) -> Result<Json<Vec<Listed>>> {
-    let newest = sqlx::query_as("SELECT * FROM orders ORDER BY id DESC LIMIT 50");
-    Ok(Json(newest.fetch_all(outbox.pool()).await?))
+    let sql = "SELECT id, cents, status, version FROM orders ORDER BY id DESC LIMIT 50";
+    Ok(Json(sqlx::query_as(sql).fetch_all(outbox.pool()).await?))
 }

@@ -11,6 +11,7 @@ mod failure;
 mod fields;
 mod key;
 mod key_offset;
+mod map_key;
 mod root_traits;
 mod saga;
 mod saga_checks;
@@ -72,6 +73,7 @@ pub use crate::store::{
     TableMapping, UniqueKey, ValueObject, ValueObjectRow, Values, Variants, add_nodes, load_mapped,
     renamed,
 };
+pub use crate::store::{KeyIn, MapKey};
 pub use crate::unit_of_work::UnitOfWork;
 pub use sqlx::error::BoxDynError;
 
@@ -97,6 +99,7 @@ pub use self::key::{
 pub use self::key_offset::{
     IdParts, KeyType, KeyTypeDefaults, WithoutOffset, Wrapper, is_with_offset,
 };
+pub use self::map_key::{KeyFacts, KeyProbe, KeyProbeDefaults};
 pub use self::saga::{saga_handler, saga_timeouts};
 pub use self::saga_checks::{
     AddFieldOrCorrelateAttribute, CorrelationField, DeclaredEvent, MethodsOf, NotAnEvent,

@@ -34,6 +34,7 @@ pub(super) const FIELD_SYNTAX: Syntax = Syntax {
         "first_position = 1",
         "order_by = \"created_at\"",
         "unordered",
+        "key_column = \"sku\"",
         "archive = \"deleted_at\"",
     ],
     misplaced: &[

@@ -15,7 +15,7 @@ use super::{
 };
 
 /// The keys that need `children`.
-pub(crate) const CHILD_KEYS: [&str; 7] = [
+pub(crate) const CHILD_KEYS: [&str; 8] = [
     "discriminator",
     "parent",
     "references",
@@ -23,6 +23,7 @@ pub(crate) const CHILD_KEYS: [&str; 7] = [
     "first_position",
     "order_by",
     "unordered",
+    "key_column",
 ];
 
 /// A list, a set, a map or an `Option` that is stored in its own table.
@@ -32,6 +33,8 @@ pub(crate) struct ChildField {
     pub(super) table: String,
     /// The column of plain values.
     pub(super) column: Option<LitStr>,
+    /// The column for the key of a map of values.
+    pub(super) key_column: Option<LitStr>,
     pub(super) parent: Vec<LitStr>,
     pub(super) has_default_parent: bool,
     pub(super) references: Vec<LitStr>,
@@ -39,7 +42,7 @@ pub(crate) struct ChildField {
     /// The column, and the first position.
     pub(super) position: Option<(LitStr, i64)>,
     pub(super) order_by: Option<LitStr>,
-    pub(super) is_unordered: bool,
+    pub(super) unordered: Option<Ident>,
     pub(super) archive: Option<LitStr>,
 }
 
@@ -112,11 +115,25 @@ impl ChildField {
             let reason = "has no effect with `order_by`; remove one of them";
             reject_keys(arguments, &["unordered"], reason, diagnostics);
         }
+        let (key_column, column_of_values) = (column("key_column"), column("column"));
+        if let Some(key) = &key_column {
+            let is_same = |other: &LitStr| other.value().eq_ignore_ascii_case(&key.value());
+            if column_of_values.iter().chain(&parent).any(is_same) {
+                diagnostics.error(
+                    key,
+                    format!(
+                        "the value or the foreign key already has the column `{}`; write another name in `key_column`",
+                        key.value()
+                    ),
+                );
+            }
+        }
         Some(Self {
             field: field.ident.clone(),
             ty: field.field.ty.clone(),
             table: table.value(),
-            column: column("column"),
+            column: column_of_values,
+            key_column,
             parent,
             has_default_parent: arguments.is_missing("parent"),
             archive: column("archive"),
@@ -124,7 +141,7 @@ impl ChildField {
             discriminators: Discriminator::read_all(arguments, diagnostics)?,
             position: position.map(|column| (column, first_position(arguments, diagnostics))),
             order_by,
-            is_unordered: arguments.flag("unordered").is_some(),
+            unordered: arguments.flag("unordered").cloned(),
         })
     }
 

@@ -38,18 +38,25 @@ impl ChildrenCode {
                 ),
                 None => (quote!(#runtime::AsRow), Ident::new("ChildRow", ty.span())),
             };
+            let key = child.key_alias();
             code.aliases.extend(child.declare_alias(owner, runtime));
+            code.aliases.extend(child.declare_key(runtime));
+            let list = quote!(<#ty as #runtime::Children>);
+            let map_key = quote!(#runtime::MapKey<__DB, #list::Key, #list::Child>);
+            code.bounds.extend(quote!(#key: #map_key,));
             code.bounds.extend(quote_spanned!(ty.span()=> <#ty as #at_type::Children>::Child: #at_type::#bound<__DB>,));
             code.reads
-                .extend(quote!(#field: rows.children::<#ty, #element>(#index)?,));
+                .extend(quote!(#field: rows.children::<#ty, #key, #element>(#index)?,));
             code.types
-                .extend(quote!(#runtime::ColumnTypes::children::<#ty, #element>(types);));
+                .extend(quote!(#runtime::ColumnTypes::children::<#ty, #key, #element>(types);));
             if child.column.is_none() {
-                let row = quote!(<<#ty as #runtime::Children>::Child as #runtime::ChildRow<__DB>>);
+                let row = quote!(<#list::Child as #runtime::ChildRow<__DB>>);
                 code.are_storable.extend(quote!(&& #row::__IS_STORABLE));
             }
+            code.are_storable
+                .extend(quote!(&& <#key as #map_key>::IS_STORABLE));
             let name = unraw(field);
-            arms.extend(quote!(#index => #runtime::add_nodes::<__DB, #ty, #element>(#name, &self.#field, __nodes),));
+            arms.extend(quote!(#index => #runtime::add_nodes::<__DB, #ty, #key, #element>(#name, &self.#field, __nodes),));
         }
         code.function = (!fields.is_empty()).then(|| quote! {
             fn __add_children<'a>(&'a self, index: ::core::primitive::usize, __nodes: &mut #runtime::Nodes<'a, __DB>) {
@@ -91,7 +98,7 @@ impl ChildField {
             );
         });
         let position = self.position.as_ref().map(|(column, _)| {
-            (column, "a map has no order to store; remove `position` and give the entity a field for this column, or use a `Vec`")
+            (column, "a map has no order to store; remove `position` and give the child a field for this column, or use a `Vec`")
         });
         let order_by = self.order_by.as_ref().map(|column| {
             (
@@ -106,7 +113,7 @@ impl ChildField {
             );
         });
         // Only rustc knows the collection behind an alias or a newtype.
-        let is_no_list = (is_no_map.is_none() && !self.is_unordered).then(|| quote_spanned! {span=>
+        let is_no_list = (is_no_map.is_none() && self.unordered.is_none()).then(|| quote_spanned! {span=>
             ::core::assert!(
                 !::core::matches!(<__List as #runtime::Children>::COLLECTION, #runtime::Collection::List),
                 "a load does not keep the order of this list; after `children`, write `position = \"position\"` to store the order in that column, `order_by = \"...\"` to sort by a column, or `unordered` if the order has no meaning"
@@ -144,9 +151,11 @@ impl ChildField {
             let (column, value, is_integer) = (&one.column, &one.value, one.is_integer);
             quote!(#column, #value, #is_integer)
         });
+        let key = self.key_columns(runtime);
         let (order_by, archive) = (self.order_by.iter(), self.archive.iter());
         quote! {
             #runtime::ChildTable::#new
+                .key(#key)
                 .parent(&[#(#parent),*], &[#(#references),*])
                 #(.discriminator(#discriminators))*
                 #(.position(#position))*

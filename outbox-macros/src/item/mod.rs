@@ -3,6 +3,7 @@
 mod checked;
 mod children;
 mod children_code;
+mod children_key;
 mod column;
 mod column_code;
 mod comparison;

@@ -116,6 +116,8 @@ pub(crate) use log::writers::Writer;
 pub(crate) use log::writers::{Snapshot, TransactionId, Writers};
 pub(crate) use mapping::IdQuery;
 pub use mapping::column_types::{ColumnMismatch, ColumnType, ColumnTypes, EnumLabels, EnumNumbers};
+pub(crate) use mapping::map_key;
+pub use mapping::map_key::{KeyIn, MapKey};
 pub use mapping::persist::{Change, CustomPersistence, Persist, RowLock, Stores};
 pub(crate) use mapping::shape::{Lost, Shape};
 pub(crate) use mapping::{

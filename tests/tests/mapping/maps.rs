@@ -1,5 +1,7 @@
 //! Entities in a `BTreeMap` or a `HashMap` are stored like those in a `Vec`.
 
+mod values;
+
 use std::collections::HashMap;
 
 use outbox_runtime::prelude::*;

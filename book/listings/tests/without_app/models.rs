@@ -117,6 +117,33 @@ pub struct Dock {
 }
 // ANCHOR_END: map
 
+// ANCHOR: values
+#[aggregate]
+pub struct Policy {
+    id: i64,
+    // policy_cover (policy_id, cover_code, cents, currency)
+    #[aggregate(children = "policy_cover")]
+    covers: BTreeMap<CoverCode, Money>,
+    // policy_fee (policy_id, name, cents)
+    #[aggregate(children = "policy_fee", key_column = "name", column = "cents")]
+    fees: BTreeMap<String, i64>,
+    root: AggregateRoot,
+}
+
+#[value_object]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum CoverCode {
+    Fire,
+    Theft,
+}
+
+#[value_object]
+pub struct Money {
+    cents: i64,
+    currency: String,
+}
+// ANCHOR_END: values
+
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn a_fleet_is_created_found_and_guarded_by_a_trigger()

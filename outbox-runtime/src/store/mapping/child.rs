@@ -1,6 +1,5 @@
 //! The traits of children, and of the fields that contain them.
 
-use std::borrow::Borrow;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet, VecDeque};
 use std::hash::{BuildHasher, Hash};
 
@@ -118,9 +117,9 @@ pub enum Collection {
     Set,
     /// At most one.
     Optional,
-    /// Entities by their ids, in the order of these.
+    /// By keys, in the order of these.
     SortedMap,
-    /// Entities by their ids, in an order that differs between equal maps.
+    /// By keys, in an order that differs between equal maps.
     HashMap,
 }
 
@@ -128,73 +127,75 @@ pub enum Collection {
 #[diagnostic::on_unimplemented(
     message = "`{Self}` can't be stored in a table of children",
     label = "not a list, a set, a map or an `Option`",
-    note = "use `Vec`, `VecDeque`, `BTreeSet`, `HashSet`, `BTreeMap`, `HashMap` or `Option`; the elements of a set need `Ord`, or `Eq` and `Hash`",
+    note = "use `Vec`, `VecDeque`, `BTreeSet`, `HashSet`, `BTreeMap`, `HashMap` or `Option`; the elements of a set need `Ord`, or `Eq` and `Hash`; the keys of a map need these and `Clone`",
     note = "write `#[value_object(children)]` on a newtype around one of them"
 )]
 pub trait Children: Sized {
+    /// The key of a map; `()` for other collections.
+    type Key: Clone + Send + Sync + 'static;
+
     /// The type of a child.
     type Child: 'static;
 
     /// The kind of collection.
     const COLLECTION: Collection;
 
-    /// The children.
-    fn each_child(&self) -> impl ExactSizeIterator<Item = &Self::Child>;
+    /// The children with their keys.
+    fn entries(&self) -> impl ExactSizeIterator<Item = (&Self::Key, &Self::Child)>;
 
     /// Collects as many of the loaded children as it can keep.
-    fn from_children(children: Vec<Self::Child>) -> Self;
-
-    /// Whether a map has an entity under a key other than its id. No column would store that key.
-    fn has_wrong_key(&self) -> bool {
-        false
-    }
+    fn from_entries(entries: Vec<(Self::Key, Self::Child)>) -> Self;
 }
 
-macro_rules! collections {
-    ($($(#[$hint:meta])? $kind:ident: [$($generics:tt)*] $ty:ty = $each:ident, $collect:expr $(, $entries:ident)?;)*) => {$(
-        $(#[$hint])?
+macro_rules! without_keys {
+    ($($kind:ident: [$($generics:tt)*] $ty:ty = $collect:path;)*) => {$(
+        #[diagnostic::do_not_recommend]
         impl<$($generics)*> Children for $ty where C: 'static {
+            type Key = ();
             type Child = C;
 
             const COLLECTION: Collection = Collection::$kind;
 
-            fn each_child(&self) -> impl ExactSizeIterator<Item = &C> {
-                self.$each()
+            fn entries(&self) -> impl ExactSizeIterator<Item = (&(), &C)> {
+                self.iter().map(|child| (&(), child))
             }
 
-            fn from_children(children: Vec<C>) -> Self {
-                $collect(children)
+            fn from_entries(entries: Vec<((), C)>) -> Self {
+                $collect(entries.into_iter().map(|((), child)| child))
             }
-
-            $(fn has_wrong_key(&self) -> bool {
-                self.$entries().any(|(key, child)| K::ne(key, C::child_id(child).borrow()))
-            })?
         }
     )*};
 }
 
-// The maps lack `do_not_recommend`, so that rustc reports the message of `KeyedBy`.
-collections! {
-    #[diagnostic::do_not_recommend] List: [C] Vec<C> = iter, Self::from;
-    #[diagnostic::do_not_recommend] List: [C] VecDeque<C> = iter, Self::from;
-    #[diagnostic::do_not_recommend] Set: [C: Ord] BTreeSet<C> = iter, Self::from_iter;
-    #[diagnostic::do_not_recommend] Set: [C: Eq + Hash, S: BuildHasher + Default] HashSet<C, S> = iter, Self::from_iter;
-    #[diagnostic::do_not_recommend] Optional: [C] Option<C> = iter, |mut all: Vec<C>| all.pop();
-    SortedMap: [K: Ord + Clone, C: KeyedBy<K>] BTreeMap<K, C> = values, by_id, iter;
-    HashMap: [K: Eq + Hash + Clone, C: KeyedBy<K>, S: BuildHasher + Default] HashMap<K, C, S> = values, by_id, iter;
+without_keys! {
+    List: [C] Vec<C> = Self::from_iter;
+    List: [C] VecDeque<C> = Self::from_iter;
+    Set: [C: Ord] BTreeSet<C> = Self::from_iter;
+    Set: [C: Eq + Hash, S: BuildHasher + Default] HashSet<C, S> = Self::from_iter;
+    Optional: [C] Option<C> = Iterator::last;
 }
 
-/// An entity whose id has the type `K`. With `Id = K`, rustc would report a type mismatch instead of this message.
-#[diagnostic::on_unimplemented(
-    message = "`{Self}` is not an entity with an id of the type `{K}`",
-    note = "use the type of the entity's id as the key of the map; for other values, put the key and the value into an `#[entity]` whose id is the key, or replace `children` by `json`"
-)]
-pub trait KeyedBy<K>: Child<Id: Borrow<K>> {}
+macro_rules! maps {
+    ($($kind:ident: [$($generics:tt)*] $ty:ty;)*) => {$(
+        #[diagnostic::do_not_recommend]
+        impl<$($generics)*> Children for $ty where K: Clone + Send + Sync + 'static, C: 'static {
+            type Key = K;
+            type Child = C;
 
-#[diagnostic::do_not_recommend]
-impl<K, C: Child<Id: Borrow<K>>> KeyedBy<K> for C {}
+            const COLLECTION: Collection = Collection::$kind;
 
-fn by_id<K: Clone, C: KeyedBy<K>, M: FromIterator<(K, C)>>(all: Vec<C>) -> M {
-    let entry = |child| (K::clone(C::child_id(&child).borrow()), child);
-    all.into_iter().map(entry).collect()
+            fn entries(&self) -> impl ExactSizeIterator<Item = (&K, &C)> {
+                self.iter()
+            }
+
+            fn from_entries(entries: Vec<(K, C)>) -> Self {
+                Self::from_iter(entries)
+            }
+        }
+    )*};
+}
+
+maps! {
+    SortedMap: [K: Ord, C] BTreeMap<K, C>;
+    HashMap: [K: Eq + Hash, C, S: BuildHasher + Default] HashMap<K, C, S>;
 }

@@ -9,6 +9,8 @@ pub struct ChildTable {
     pub(crate) field: &'static str,
     pub(crate) table: Table,
     pub(crate) collection: Collection,
+    /// Whether the id of a row is the key of a value in a map.
+    pub(crate) has_map_key: bool,
     /// The part that has the field.
     pub(crate) owner: usize,
     /// The columns that select the rows of an owner: those of the foreign key, and then the discriminators.
@@ -53,6 +55,7 @@ impl ChildTable {
             field,
             table,
             collection,
+            has_map_key: false,
             owner: 0,
             parent: Vec::new(),
             discriminators: Vec::new(),
@@ -62,6 +65,16 @@ impl ChildTable {
             archive: None,
             nested: Vec::new,
         }
+    }
+
+    /// Sets the columns for the key of a map. They have no effect on entities, whose id is the key.
+    #[must_use]
+    pub fn key(mut self, columns: Vec<String>) -> Self {
+        if !self.has_ids() {
+            self.has_map_key = !columns.is_empty();
+            self.table.columns.ids = columns;
+        }
+        self
     }
 
     /// Sets the foreign key. Without `references`, it refers to the owner's id.

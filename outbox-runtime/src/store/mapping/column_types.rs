@@ -5,7 +5,7 @@ use sqlx::{Database, Type, TypeInfo};
 
 use super::trace::{Trace, trace};
 use crate::domain::InvalidValue;
-use crate::store::{Children, DecodeJson, Element, ValueObjectRow, Values};
+use crate::store::{Children, DecodeJson, Element, MapKey, ValueObjectRow, Values};
 
 /// The Rust type of a column's values.
 #[derive(Debug)]
@@ -169,7 +169,12 @@ impl<DB: Values> ColumnTypes<DB> {
     }
 
     /// Adds the columns of a table of children.
-    pub fn children<L: Children, E: Element<DB, L::Child>>(&mut self) {
+    pub fn children<L: Children, K, E>(&mut self)
+    where
+        K: MapKey<DB, L::Key, L::Child>,
+        E: Element<DB, L::Child>,
+    {
+        K::add_types(self);
         E::add_types(self);
     }
 

@@ -9,6 +9,7 @@ use sqlx::error::BoxDynError;
 use super::TableMapping;
 use super::child::{Children, Collection};
 use super::erased::{AggregateKind, BoxedAggregate, IdValue, downcast_all, erase_ids};
+use super::map_key::MapKey;
 use super::node::{Element, Node, RootNode};
 use super::output::Output;
 use super::renamed_keys::unknown_keys;
@@ -24,6 +25,7 @@ pub struct AggregateRows<'r, DB: Values> {
     load: &'r Load<'r, DB>,
     part: usize,
     own: &'r TaggedRow<DB>,
+    first: usize,
 }
 
 /// The state while one aggregate is read.
@@ -40,6 +42,15 @@ struct Load<'r, DB: Values> {
 }
 
 impl<DB: Values> Load<'_, DB> {
+    fn at<'r>(&'r self, part: usize, own: &'r TaggedRow<DB>) -> AggregateRows<'r, DB> {
+        AggregateRows {
+            load: self,
+            part,
+            own,
+            first: self.layout.first[part],
+        }
+    }
+
     fn compare_keys(&self, node: &dyn Node<'_, DB>, part: usize, row: &DB::Row) -> SqlResult<()> {
         let Some((comparisons, columns)) = self.checks else {
             return Ok(());
@@ -92,14 +103,24 @@ impl<'r, DB: Values> AggregateRows<'r, DB> {
 
     /// The index of its first column.
     pub fn first_column(&self) -> usize {
-        self.load.layout.first[self.part]
+        self.first
+    }
+
+    /// The same row without the columns of its id.
+    pub(super) fn after_id(&self) -> Self {
+        let first = self.first + self.load.table.table(self.part).columns.ids.len();
+        Self { first, ..*self }
     }
 
     /// Reads the field of children with this index.
     ///
     /// # Errors
     /// The error of a field's `Decode`, or rows that the field can't keep.
-    pub fn children<L: Children, E: Element<DB, L::Child>>(&self, field: usize) -> SqlResult<L> {
+    pub fn children<L: Children, K, E>(&self, field: usize) -> SqlResult<L>
+    where
+        K: MapKey<DB, L::Key, L::Child>,
+        E: Element<DB, L::Child>,
+    {
         let (load, (part, rows)) = (self.load, self.rows_of(field)?);
         let child = load.table.child(part);
         let fingerprints = load.layout.fingerprint.filter(|_| child.has_fingerprints());
@@ -109,23 +130,21 @@ impl<'r, DB: Values> AggregateRows<'r, DB> {
         load.part.set(part);
         let mut children = Vec::with_capacity(rows.len());
         for own in rows {
-            let value = E::read(&AggregateRows { load, part, own })?;
-            load.compare_keys(&E::node(&value), part, &own.row)?;
+            let (key, value) = K::read::<E>(&load.at(part, own))?;
+            let node = K::node(&key, E::node(&value));
+            load.compare_keys(&node, part, &own.row)?;
             let stored = &mut load.snapshot.borrow_mut().parts[part];
             // A value that was loaded is valid, even if its type refuses to encode it.
-            let _ = stored.push(
-                &E::node(&value),
-                owner,
-                child.position.map_or(0, |_| own.rank),
-            );
+            let _ = stored.push(&node, owner, child.position.map_or(0, |_| own.rank));
             load.keep_json(stored, part, &own.row);
             if let Some(column) = fingerprints {
                 stored.set_fingerprint(stored.rows.len() - 1, Some(&own.row.bytes(column)?));
             }
-            children.push(value);
+            drop(node);
+            children.push((key, value));
         }
-        let children = L::from_children(children);
-        let kept = children.each_child().len();
+        let children = L::from_entries(children);
+        let kept = children.entries().len();
         if kept < rows.len() {
             self.require_duplicates(part, owner, kept)?;
         }
@@ -163,7 +182,7 @@ impl<'r, DB: Values> AggregateRows<'r, DB> {
                 child.parent.join("`, `"),
             ),
             Collection::SortedMap | Collection::HashMap => format!(
-                "the field `{field}` is a map, but several rows of the table `{table}` have the same id in it; delete \
+                "the field `{field}` is a map, but several rows of the table `{table}` have the same key in it; delete \
                  all but one of them, and add a primary key"
             ),
             _ if !child.has_ids() && distinct.len() == kept => return Ok(()),
@@ -335,7 +354,7 @@ impl<DB: Backend> LoadedRows<DB> {
             checks: Some((comparisons, columns)),
             ..self.begin_read()
         };
-        let read = (kind.read)(&AggregateRows { load, part, own }).and_then(|aggregate| {
+        let read = (kind.read)(&load.at(part, own)).and_then(|aggregate| {
             load.compare_keys(&RootNode(&*aggregate), part, &own.row)?;
             Ok(aggregate)
         });
@@ -364,12 +383,7 @@ impl<DB: Backend> LoadedRows<DB> {
         index: usize,
     ) -> SqlResult<BoxedAggregate<DB>> {
         let (table, own, load) = (self.table, &self.rows[index], self.begin_read());
-        let mut aggregate = (kind.read)(&AggregateRows {
-            load: &load,
-            part: 0,
-            own,
-        })
-        .map_err(|error| {
+        let mut aggregate = (kind.read)(&load.at(0, own)).map_err(|error| {
             let id = (kind.read_id)(&own.row).unwrap_or_else(|_| "with an invalid id".to_owned());
             locate(
                 error,

@@ -12,6 +12,7 @@
 //! | `column_types.rs`, `typed_id.rs` | which columns fit a field; newtypes for ids |
 //! | `trace.rs`, `shape.rs` | the keys and variants of stored JSON |
 //! | `persist.rs`, `value_object.rs`, `child.rs`, `node.rs` | the traits that generated code implements |
+//! | `map_key.rs` | where the key of a map is stored |
 //! | `erased.rs` | aggregates and ids without their types |
 //! | `output.rs` | receives the values of fields |
 //! | `load.rs` | loads aggregates with their children, in one query |
@@ -42,6 +43,7 @@ mod foreign_keys;
 mod generated_id;
 mod id_query;
 mod load;
+pub(crate) mod map_key;
 mod matching;
 mod moves;
 mod names;

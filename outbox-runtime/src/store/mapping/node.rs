@@ -4,9 +4,10 @@ use std::any::Any;
 
 use sqlx::error::BoxDynError;
 
-use super::child::{Child, ChildRow, Children, Collection};
+use super::child::{ChildRow, Children, Collection};
 use super::erased::AnyAggregate;
 use super::load::AggregateRows;
+use super::map_key::MapKey;
 use super::output::Output;
 use super::problem::MappingProblem;
 use crate::store::{Backend, ColumnTypes, Values};
@@ -39,6 +40,9 @@ pub trait Ids<DB: Values>: Any + Send + Sync {
 
 /// A way to store a `T` in a table of children.
 pub trait Element<DB: Values, T> {
+    /// Whether the database stores each field.
+    const IS_STORABLE: bool = true;
+
     /// Reads it.
     fn read(rows: &AggregateRows<'_, DB>) -> Result<T, sqlx::Error>;
 
@@ -50,13 +54,21 @@ pub trait Element<DB: Values, T> {
 }
 
 /// Adds the children in a field.
-pub fn add_nodes<'a, DB: Values, L: Children, E: Element<DB, L::Child> + 'static>(
+pub fn add_nodes<'a, DB: Values, L: Children, K, E>(
     field: &'static str,
     list: &'a L,
     nodes: &mut Nodes<'a, DB>,
-) {
+) where
+    K: MapKey<DB, L::Key, L::Child> + 'static,
+    E: Element<DB, L::Child> + 'static,
+{
     let first = nodes.len();
-    nodes.extend(list.each_child().map(|child| Box::new(E::node(child)) as _));
+    for (key, child) in list.entries() {
+        nodes.push(match K::is_wrong(key, child) {
+            true => Box::new(MappingProblem::WrongKey { field }),
+            false => Box::new(K::node(key, E::node(child))),
+        });
+    }
     if const { matches!(L::COLLECTION, Collection::HashMap) } {
         // Equal saves must write and lock their rows in the same order. The key may lack `Ord`.
         nodes[first..].sort_by_cached_key(|node| {
@@ -65,9 +77,6 @@ pub fn add_nodes<'a, DB: Values, L: Children, E: Element<DB, L::Child> + 'static
             let _ = node.write_id(&mut Output::Bytes(&mut id));
             id
         });
-    }
-    if list.has_wrong_key() {
-        nodes.push(Box::new(MappingProblem::WrongKey { field }));
     }
 }
 
@@ -82,6 +91,8 @@ impl<DB: Values> Node<'_, DB> for MappingProblem {
 pub struct AsRow;
 
 impl<DB: Values, C: ChildRow<DB>> Element<DB, C> for AsRow {
+    const IS_STORABLE: bool = C::__IS_STORABLE;
+
     fn read(rows: &AggregateRows<'_, DB>) -> Result<C, sqlx::Error> {
         C::read_child(rows)
     }
@@ -107,11 +118,7 @@ impl<'a, DB: Values, C: ChildRow<DB>> Node<'a, DB> for ChildNode<'a, C> {
     }
 
     fn keep_id(&self, ids: &mut Option<Box<dyn Ids<DB>>>, capacity: usize) {
-        let ids: &mut dyn Any =
-            &mut **ids.get_or_insert_with(|| Box::new(IdsOf::<C>(Vec::with_capacity(capacity))));
-        if let Some(IdsOf::<C>(ids)) = ids.downcast_mut() {
-            ids.push(C::child_id(self.0).clone());
-        }
+        append_id(ids, capacity, C::child_id(self.0), C::write_id);
     }
 
     fn add_children(&self, field: usize, nodes: &mut Nodes<'a, DB>) {
@@ -119,11 +126,28 @@ impl<'a, DB: Values, C: ChildRow<DB>> Node<'a, DB> for ChildNode<'a, C> {
     }
 }
 
-struct IdsOf<C: Child>(Vec<C::Id>);
+/// Adds the columns of an id.
+pub(super) type WriteId<DB, I> = fn(&I, &mut Output<'_, DB>) -> Result<(), BoxDynError>;
 
-impl<DB: Values, C: ChildRow<DB>> Ids<DB> for IdsOf<C> {
+/// Implements [`Node::keep_id`].
+pub(super) fn append_id<DB: Values, I: Clone + Send + Sync + 'static>(
+    ids: &mut Option<Box<dyn Ids<DB>>>,
+    capacity: usize,
+    id: &I,
+    write: WriteId<DB, I>,
+) {
+    let ids: &mut dyn Any =
+        &mut **ids.get_or_insert_with(|| Box::new(IdsOf(Vec::with_capacity(capacity), write)));
+    if let Some(IdsOf::<DB, I>(ids, _)) = ids.downcast_mut() {
+        ids.push(id.clone());
+    }
+}
+
+struct IdsOf<DB: Values, I>(Vec<I>, WriteId<DB, I>);
+
+impl<DB: Values, I: Send + Sync + 'static> Ids<DB> for IdsOf<DB, I> {
     fn write(&self, index: usize, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
-        C::write_id(&self.0[index], output)
+        (self.1)(&self.0[index], output)
     }
 }
 

@@ -30,8 +30,8 @@ pub enum MappingProblem {
     ChildrenNotLoaded,
     /// Two fields have the same column.
     #[error(
-        "the column `{column}` of the table `{table}` is mapped twice; change `column` or `prefix` on one of the \
-         fields, or write `read_only` on a child's field for its `parent` or `position`"
+        "the column `{column}` of the table `{table}` is mapped twice; change `column`, `key_column` or `prefix` on \
+         one of the fields, or write `read_only` on a child's field for its `parent` or `position`"
     )]
     DuplicateColumn {
         /// The table.

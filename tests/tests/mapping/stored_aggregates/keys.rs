@@ -72,7 +72,7 @@ async fn each_key_that_a_load_changes_is_reported<DB: TestDatabase + Stores<Hall
     let changed =
         |place: &str, id: &str| (format!("table {place} {NOT_NORMALIZED}"), 1, id.to_owned());
     let twins = "table `hall_door`: a value can't be decoded: the field `doors` is a map, but several rows of the table \
-        `hall_door` have the same id in it; delete all but one of them, and add a primary key";
+        `hall_door` have the same key in it; delete all but one of them, and add a primary key";
     let expected = [
         changed("`hall_bolt`: column id", "e"),
         (twins.to_owned(), 1, "f".to_owned()),

@@ -176,6 +176,10 @@ impl<DB: Backend> Check<'_, DB> {
         let is_key = |index: &StoredIndex| index.makes_unique::<DB>(&key);
         match &stored.indexes {
             None if !DB::CAPABILITIES.counts_changes_in_views => self.warn(format!("{subject} is a view, so updates and deletes of children fail; map its table")),
+            Some(indexes) if child.has_map_key && !indexes.iter().any(is_key) => self.refuse(format!(
+                "{subject} has no unique index on {}, so a save can overwrite another entry of the map; add a primary key",
+                list(&key)
+            )),
             Some(indexes) if child.has_ids() && !indexes.iter().any(is_key) => self.warn(format!(
                 "{subject} has no unique index on {}, so a save fails if another program has stored a child twice; add \
                  one",

@@ -3,8 +3,8 @@ use outbox_runtime::prelude::*;
 #[aggregate]
 pub struct Order {
     id: i64,
-    #[aggregate(children = "lines", column = "quantity")]
-    quantities: std::collections::HashMap<String, i32>,
+    #[aggregate(children = "lines", key_column = "sku", column = "quantity", unordered)]
+    lines: std::collections::BTreeMap<String, i32>,
     root: AggregateRoot,
 }
 

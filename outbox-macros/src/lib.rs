@@ -160,7 +160,7 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `root` | The `AggregateRoot`: the version and the raised events. Default: the field of this type. Its column is `version`. |
 /// | `json` | Stores the field as JSON, in one column. |
 /// | `embed` | Stores a `#[value_object]`, or an `Option` of one, in one column for each of its fields. `prefix = "price_"` sets the prefix of their names. Default: the field's name and `_`. On the id, it maps a composite key, by default without a prefix. |
-/// | `children = "order_lines"` | Stores a list, a set or an `Option` of an [`entity`](macro@entity), a value object or a plain value in its own table. Entities can also be in a `BTreeMap` or a `HashMap`, by their id. |
+/// | `children = "order_lines"` | Stores a list, a set, a map or an `Option` of an [`entity`](macro@entity), a value object or a plain value in its own table. The key of an entity in a map is its id. |
 /// | `read_only` | Loads the column, and never writes it. |
 /// | `generated`, `sequence = "order_ids"` | On the id: `UnitOfWork::next_id` takes it from the identity or serial column, or from this sequence. |
 /// | `skip` | Does not store the field. A loaded aggregate has its `Default`. |
@@ -177,6 +177,7 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `order_by = "created_at"` | The column by which loaded children are sorted. | an entity's id |
 /// | `unordered` | Declares that the order of a list has no meaning. A `Vec` or a `VecDeque` needs this, `position` or `order_by`. | off |
 /// | `column = "tag"` | The column, if the children are plain values. | none |
+/// | `key_column = "sku"` | The column for the key of a map of values. | the name of a key with `#[value_object]` |
 /// | `archive = "deleted_at"` | Removing a child sets this column to the current time. | rows are deleted |
 ///
 /// Every other field is stored in one column, and needs sqlx's `Type`, `Encode` and `Decode`. If no enabled

@@ -63,21 +63,18 @@ fn implement(ident: &Ident, member: &Member, ty: &Type, runtime: &RuntimePath) -
             #[doc(hidden)]
             #[automatically_derived]
             impl #runtime::Children for #ident {
+                type Key = #list::Key;
                 type Child = #list::Child;
 
                 const COLLECTION: #runtime::Collection = #list::COLLECTION;
 
-                fn each_child(&self) -> impl ::core::iter::ExactSizeIterator<Item = &Self::Child> {
-                    #list::each_child(&self.#member)
-                }
-
-                fn has_wrong_key(&self) -> ::core::primitive::bool {
-                    #list::has_wrong_key(&self.#member)
+                fn entries(&self) -> impl ::core::iter::ExactSizeIterator<Item = (&Self::Key, &Self::Child)> {
+                    #list::entries(&self.#member)
                 }
 
                 #[allow(clippy::init_numbered_fields)]
-                fn from_children(__children: #runtime::Vec<Self::Child>) -> Self {
-                    Self { #member: #list::from_children(__children) }
+                fn from_entries(__entries: #runtime::Vec<(Self::Key, Self::Child)>) -> Self {
+                    Self { #member: #list::from_entries(__entries) }
                 }
             }
         };
@@ -99,16 +96,17 @@ pub(super) fn stub(item: &Item, error: Option<&TokenStream>, runtime: &RuntimePa
     let (parameters, arguments, bounds) = generics.split_for_impl();
     quote! {
         impl #parameters #runtime::Children for #ident #arguments #bounds {
+            type Key = ();
             type Child = #child;
 
             // No argument of a field is an error with this kind.
             const COLLECTION: #runtime::Collection = #runtime::Collection::Optional;
 
-            fn each_child(&self) -> impl ::core::iter::ExactSizeIterator<Item = &Self::Child> {
+            fn entries(&self) -> impl ::core::iter::ExactSizeIterator<Item = (&Self::Key, &Self::Child)> {
                 ::core::iter::empty()
             }
 
-            fn from_children(_: #runtime::Vec<Self::Child>) -> Self {
+            fn from_entries(_: #runtime::Vec<(Self::Key, Self::Child)>) -> Self {
                 ::core::unreachable!()
             }
         }

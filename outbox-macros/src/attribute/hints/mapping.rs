@@ -72,7 +72,7 @@ pub(crate) const AGGREGATE: Hints = &[
         "write it after `children = \"...\"`, on the field whose table is shared; each aggregate needs a table or a view of its own",
     ),
     (
-        "references position first_position order_by",
+        "references position first_position order_by key_column",
         "write it after `children = \"...\"`, on the field with the children",
     ),
     (
@@ -152,7 +152,7 @@ pub(crate) const ENTITY: Hints = &[
         "only an aggregate raises events; write `events(...)` in its attribute",
     ),
     (
-        "archive discriminator references position first_position order_by unordered",
+        "archive discriminator references position first_position order_by key_column unordered",
         "write it after `children = \"...\"`, on the field that contains the entity",
     ),
     ("id", "write `#[entity(id)]` on the field"),
@@ -213,7 +213,7 @@ pub(crate) const VALUE_OBJECT: Hints = &[
         "for children in a shared table, write it after `children = \"...\"` on the aggregate's field; an enum stores its variant in the column of the field that contains it",
     ),
     (
-        "references position first_position order_by unordered archive",
+        "references position first_position order_by key_column unordered archive",
         "write it after `children = \"...\"`, on the aggregate's field",
     ),
     (

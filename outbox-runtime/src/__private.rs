@@ -12,6 +12,7 @@ mod fields;
 mod key;
 mod key_offset;
 mod root_traits;
+mod rule;
 mod saga;
 mod saga_checks;
 mod sequence;
@@ -97,6 +98,7 @@ pub use self::key::{
 pub use self::key_offset::{
     IdParts, KeyType, KeyTypeDefaults, WithoutOffset, Wrapper, is_with_offset,
 };
+pub use self::rule::{CheckResult, Rule, broken_rule};
 pub use self::saga::{saga_handler, saga_timeouts};
 pub use self::saga_checks::{
     AddFieldOrCorrelateAttribute, CorrelationField, DeclaredEvent, MethodsOf, NotAnEvent,

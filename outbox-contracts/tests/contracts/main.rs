@@ -12,6 +12,7 @@ mod changes;
 mod consumers;
 mod files;
 mod ordinary;
+mod rules;
 mod samples;
 mod support;
 mod types;

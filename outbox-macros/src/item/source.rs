@@ -51,6 +51,17 @@ impl Source {
             .any(|line| line.contains(text))
     }
 
+    /// Whether the file may implement a trait whose name contains `part` for the type, also in a `macro_rules!`.
+    pub(crate) fn may_implement(&self, part: &str, ty: &str) -> bool {
+        let lines = self.before.lines().chain(self.after.lines());
+        let code = lines.filter(|line| !line.trim_start().starts_with("//"));
+        let words = Vec::from_iter(code.flat_map(str::split_whitespace));
+        words.array_windows().any(|[name, keyword, target]| {
+            let is_type = target.starts_with('$') || target.split([':', '{']).any(|one| one == ty);
+            name.contains(part) && *keyword == "for" && is_type
+        })
+    }
+
     /// `None` inside another macro, which can move the token.
     pub(crate) fn scopes(&self) -> Option<Scopes> {
         let text = format!("{} {MARKER} {}", self.before, self.after);

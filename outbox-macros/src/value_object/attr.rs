@@ -1,7 +1,7 @@
 //! `#[value_object]` on the struct, and `#[value_object(json)]` and others on its fields.
 
 use proc_macro2::TokenStream;
-use syn::{Ident, Item, Type};
+use syn::{ExprPath, Ident, Item, Type};
 
 use crate::attribute::{Arguments, Syntax, hints};
 use crate::diagnostics::Diagnostics;
@@ -13,12 +13,22 @@ const SYNTAX: Syntax = Syntax {
     keys: &[
         "id",
         "children",
+        "check = Self::check",
         "stored_as = i32",
+        "serde = custom",
         "rename_all = \"camelCase\"",
         "crate = \"::outbox_runtime\"",
     ],
     misplaced: &[hints::VALUE_OBJECT],
     remedies: &[
+        (
+            "check",
+            "write `check = Self::check`, with `fn check(&self) -> Result<(), E>`",
+        ),
+        (
+            "serde",
+            "write `serde = custom` if you implement serde's traits, or remove it",
+        ),
         (
             "stored_as",
             "write the Rust type of the column without quotes, such as `stored_as = i32` or `stored_as = String`",
@@ -65,6 +75,10 @@ pub(super) struct ValueObjectAttribute {
     pub(super) converts_to: Option<Type>,
     /// Whether `stored_as` is there, or an invalid key may stand for it.
     pub(super) may_convert: bool,
+    pub(super) check: Option<ExprPath>,
+    /// Whether `check` is there, or `stored_as` on a struct, or an invalid key may stand for them.
+    pub(super) may_have_rule: bool,
+    pub(super) has_custom_serde: bool,
     pub(super) rename_all: String,
     pub(super) runtime: RuntimePath,
 }
@@ -82,26 +96,56 @@ impl ValueObjectAttribute {
             let reason = "has no effect with `children`; remove it";
             reject_keys(
                 &arguments,
-                &["id", "stored_as", "rename_all"],
+                &["id", "stored_as", "rename_all", "serde"],
                 reason,
                 diagnostics,
             );
+            let reason = "is not supported with `children`; put it on the type of the children, or check the list in the aggregate's methods";
+            reject_keys(&arguments, &["check"], reason, diagnostics);
         }
         let (stored_as, converts_to) = match item {
             Item::Enum(_) => (read_stored_as(&arguments, diagnostics), None),
             _ => (None, read_converts_to(&arguments, diagnostics)),
         };
+        let may_convert = !arguments.is_missing("stored_as");
+        let may_have_rule =
+            !arguments.is_missing("check") || may_convert && !matches!(item, Item::Enum(_));
+        if !may_have_rule && !wraps_children {
+            let reason = "has no effect without `check`, or `stored_as` on a newtype; remove it, and derive or implement serde's traits";
+            reject_keys(&arguments, &["serde"], reason, diagnostics);
+        }
+        let serde = arguments.get("serde");
         Self {
+            check: read_check(&arguments, item, diagnostics),
+            may_have_rule,
+            has_custom_serde: serde.is_some_and(|serde| serde.is_custom(diagnostics)),
             wraps_children,
             may_wrap_children: !arguments.is_missing("children"),
             stored_as,
             converts_to,
-            may_convert: !arguments.is_missing("stored_as"),
+            may_convert,
             is_id: arguments.flag("id").is_some(),
             rename_all: read_rule(&arguments, diagnostics),
             runtime: read_runtime(&arguments, diagnostics),
         }
     }
+}
+
+fn read_check(arguments: &Arguments, item: &Item, diagnostics: &Diagnostics) -> Option<ExprPath> {
+    let check = arguments
+        .get("check")?
+        .assigned(diagnostics, "the path of a function")?;
+    let reason = match item {
+        Item::Enum(item) if item.variants.iter().all(|one| one.fields.is_empty()) => {
+            "needs data to check, but this enum has none; remove it"
+        }
+        Item::Struct(item) if item.fields.len() == 1 && arguments.get("stored_as").is_some() => {
+            "can't be combined with `stored_as`; remove it, and call the function in your `TryFrom`"
+        }
+        _ => return Some(check),
+    };
+    reject_keys(arguments, &["check"], reason, diagnostics);
+    Some(check)
 }
 
 fn read_converts_to(arguments: &Arguments, diagnostics: &Diagnostics) -> Option<Type> {

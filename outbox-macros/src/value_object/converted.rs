@@ -31,6 +31,16 @@ pub(super) fn body(ident: &Ident, stored: &Type, column: &Column, runtime: &Runt
     }
 }
 
+/// The alias of the stored type, and the path of the functions that convert.
+///
+/// All calls have one span, so rustc reports a missing conversion once.
+pub(super) fn conversion(stored: &Type, runtime: &RuntimePath) -> (Ident, TokenStream) {
+    let span = error_span(stored.span());
+    let (stored, runtime) = (alias(&format_ident!("stored_as"), stored), runtime.at(span));
+    let path = quote_spanned!(span=> <Self as #runtime::StoredAs<#stored>>);
+    (stored, path)
+}
+
 /// A stored type without a column becomes rustc's error type, so its conversions and its fields have no further errors.
 fn column_traits(ident: &Ident, stored: &Type, runtime: &RuntimePath) -> TokenStream {
     let (span, key) = (error_span(stored.span()), format_ident!("stored_as"));
@@ -46,9 +56,7 @@ fn column_traits(ident: &Ident, stored: &Type, runtime: &RuntimePath) -> TokenSt
         true
     };
     let mut code = declare_checked(ident, &key, stored, &check, runtime);
-    let (stored, name) = (alias(&key, stored), unraw(ident));
-    // Both calls have one span, so rustc reports a missing conversion once.
-    let conversion = quote_spanned!(span=> <Self as #at_type::StoredAs<#stored>>);
+    let ((stored, conversion), name) = (conversion(stored, runtime), unraw(ident));
     let encoded = quote!(&{
         let __stored = #conversion::to_stored(self, #name)?;
         #runtime::check_column::<__DB>(&__stored, #name)?;

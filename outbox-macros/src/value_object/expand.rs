@@ -10,7 +10,7 @@ use crate::item::{
 use crate::runtime_path::RuntimePath;
 
 use super::model::{Kind, ValueObject};
-use super::{converted, enum_code, one_column};
+use super::{converted, enum_code, one_column, rule};
 
 /// The code that depends on the kind of value object.
 pub(super) struct Body {
@@ -23,14 +23,20 @@ pub(super) struct Body {
     pub(super) types: TokenStream,
 }
 
-pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> TokenStream {
+/// `serde` implements serde's traits, and can use the aliases of the checked types.
+pub(super) fn expand(
+    value_object: &ValueObject,
+    serde: &TokenStream,
+    runtime: &RuntimePath,
+) -> TokenStream {
     let ValueObject {
         ident,
         kind,
         columns,
         integer,
+        check,
     } = value_object;
-    let (body, fields): (_, Vec<_>) = match (kind, columns.as_slice()) {
+    let (mut body, fields): (_, Vec<_>) = match (kind, columns.as_slice()) {
         (Kind::Converted(stored), [column]) => (
             converted::body(ident, stored, column, runtime),
             vec![column],
@@ -47,6 +53,9 @@ pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> Token
         }
         _ => (struct_body(value_object, runtime), columns.iter().collect()),
     };
+    if let Some(check) = check {
+        rule::add_to(&mut body, ident, check, runtime);
+    }
     let Body {
         items: own_items,
         bounds: own_bounds,
@@ -76,6 +85,7 @@ pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> Token
     let code = quote! {
         #items
         #own_items
+        #serde
 
         #[automatically_derived]
         impl #runtime::ValueObject for #ident {
@@ -132,6 +142,7 @@ fn struct_body(value_object: &ValueObject, runtime: &RuntimePath) -> Body {
         ident,
         kind,
         columns,
+        check,
         ..
     } = value_object;
     let required = columns.iter().map(|column| is_required(column, runtime));
@@ -160,7 +171,7 @@ fn struct_body(value_object: &ValueObject, runtime: &RuntimePath) -> Body {
         }
     } else if let [column] = columns.as_slice() {
         let (type_name, value) = (snake_case(&unraw(ident)), column.read_value(runtime));
-        body.items = one_column::newtype(ident, &column.ty, runtime);
+        body.items = one_column::newtype(ident, &column.ty, check.is_some(), runtime);
         body.add_names = quote!(names.add_own(role, #type_name););
         body.write = column.write_value(&quote!(&self.0), runtime);
         body.read = quote!(::core::result::Result::Ok(Self(#value)));

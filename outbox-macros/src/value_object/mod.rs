@@ -4,21 +4,24 @@ mod attr;
 mod converted;
 mod enum_code;
 mod expand;
+mod json;
 mod model;
 mod one_column;
+mod rule;
 mod validate;
 mod variants;
 mod warnings;
 mod wrapper;
 
 use proc_macro2::TokenStream;
-use syn::Item;
+use syn::{DeriveInput, Item};
 
 use crate::diagnostics::Diagnostics;
 use crate::item::{EnumAttribute, validate_own, warn_of_renames, without_field_attributes};
 use crate::{fallback, output};
 
 use self::attr::ValueObjectAttribute;
+use self::json::Serde;
 
 const ON_ENUM: EnumAttribute = EnumAttribute {
     name: "value_object",
@@ -40,14 +43,25 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
     let model = validate_own(&mut item, "value_object", &diagnostics, |item| {
         validate::validate(item, &attribute, &diagnostics)
     });
-    let bare = without_field_attributes(&item, "value_object");
+    let mut bare = without_field_attributes(&item, "value_object");
+    let serde = as_derive_input(&bare)
+        .and_then(|input| Some((Serde::plan(&input, &attribute, &diagnostics)?, input)));
     let error = diagnostics.first_error();
+    if let Some((serde, input)) = serde.as_ref().filter(|_| error.is_none()) {
+        bare = serde
+            .adapt(input.clone(), attribute.converts_to.as_ref())
+            .into();
+    }
     output::assemble(
         crate::item::with_completion(&bare),
         model,
         diagnostics,
         |value_object| {
-            let mut code = expand::expand(value_object, &attribute.runtime);
+            let serde = serde.as_ref().map(|(serde, input)| {
+                json::implement(serde, input, value_object, &attribute.runtime)
+            });
+            let mut code =
+                expand::expand(value_object, &serde.unwrap_or_default(), &attribute.runtime);
             code.extend(warn_of_renames(&item, "value_object", &attribute.runtime));
             code.extend(warnings::of_enum(&item, &attribute));
             code
@@ -58,10 +72,23 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
                 validate::needs_column_traits(&item, &attribute)
                     .map(|ident| one_column::stubs(ident, &attribute.runtime)),
             );
+            if let Some((Serde::Both, input)) = &serde {
+                stubs.extend(json::stubs(&input.ident, &attribute.runtime));
+            }
             if attribute.may_wrap_children {
                 stubs.extend(wrapper::stub(&item, error.as_ref(), &attribute.runtime));
             }
             stubs
         },
     )
+}
+
+/// `None` unless the item is a struct or an enum without generic parameters.
+fn as_derive_input(item: &Item) -> Option<DeriveInput> {
+    let input: DeriveInput = match item {
+        Item::Struct(item) => item.clone().into(),
+        Item::Enum(item) => item.clone().into(),
+        _ => return None,
+    };
+    input.generics.params.is_empty().then_some(input)
 }

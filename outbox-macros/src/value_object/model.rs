@@ -1,6 +1,6 @@
 //! The data from which the code of a value object is generated.
 
-use syn::{Ident, Type};
+use syn::{ExprPath, Ident, Type};
 
 use crate::item::Column;
 
@@ -12,6 +12,8 @@ pub(super) struct ValueObject {
     pub(super) kind: Kind,
     /// The type in which an enum stores its discriminant instead of a label.
     pub(super) integer: Option<Ident>,
+    /// The function in `check`.
+    pub(super) check: Option<ExprPath>,
     /// For an enum, the first field for each column.
     pub(super) columns: Vec<Column>,
 }

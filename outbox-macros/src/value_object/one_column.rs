@@ -10,13 +10,25 @@ use crate::runtime_path::RuntimePath;
 
 use super::variants::Variant;
 
-pub(super) fn newtype(ident: &Ident, inner: &Type, runtime: &RuntimePath) -> TokenStream {
+pub(super) fn newtype(
+    ident: &Ident,
+    inner: &Type,
+    has_check: bool,
+    runtime: &RuntimePath,
+) -> TokenStream {
     let name = unraw(ident);
+    let check = has_check.then(|| quote!(#runtime::Rule::before_write(self)?;));
     let encoded = quote!({
+        #check
         #runtime::check_column::<__DB>(&self.0, #name)?;
         &self.0
     });
-    let decoded = quote!(::core::result::Result::Ok(Self(__stored)));
+    let decoded = match has_check {
+        true => {
+            quote!(#runtime::Rule::after_read(Self(__stored)).map_err(::core::convert::Into::into))
+        }
+        false => quote!(::core::result::Result::Ok(Self(__stored))),
+    };
     implement(
         ident,
         &quote!(#inner),

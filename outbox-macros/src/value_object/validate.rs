@@ -79,6 +79,7 @@ pub(super) fn validate(
     }
     Some(ValueObject {
         integer: attribute.integer().cloned(),
+        check: attribute.check.clone(),
         ident: ident.clone(),
         kind,
         columns,
@@ -148,7 +149,7 @@ fn read_converted(
     diagnostics: &Diagnostics,
 ) -> Option<Vec<Column>> {
     if item.fields.len() != 1 {
-        diagnostics.error(stored, "`stored_as` needs an enum or a struct with one field; remove it here, and write it on a newtype for each field that needs a conversion");
+        diagnostics.error(stored, "`stored_as` needs an enum or a struct with one field; remove it. For a rule about several fields, write `check = Self::check`, with `fn check(&self) -> Result<(), E>`. To convert a field, give it a newtype with `stored_as`");
         return None;
     }
     if attribute.is_id {

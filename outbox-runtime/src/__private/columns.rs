@@ -345,7 +345,8 @@ impl<'r, DB: Values> Columns<'r, DB> {
         self.invalid(index, InvalidValue::in_column::<T>(sql_type, is_null))
     }
 
-    fn invalid(&self, index: usize, source: InvalidValue) -> sqlx::Error {
+    /// The error for the column with this index.
+    pub fn invalid(&self, index: usize, source: InvalidValue) -> sqlx::Error {
         let column = self.row.columns().get(index);
         sqlx::Error::ColumnDecode {
             index: column.map_or_else(|| index.to_string(), |column| column.name().to_owned()),

@@ -19,6 +19,9 @@ pub trait StoredAs<S>: Sized {
     /// [`UnstorableValue`] if a load would refuse the result.
     fn to_stored(&self, name: &str) -> Result<S, BoxDynError>;
 
+    /// Converts the value without applying its rule.
+    fn to_unchecked(&self) -> S;
+
     /// Converts the value of a column.
     ///
     /// # Errors
@@ -29,12 +32,17 @@ pub trait StoredAs<S>: Sized {
 #[diagnostic::do_not_recommend]
 impl<S, T: TryFrom<S> + Into<S> + Clone> StoredAs<S> for T {
     fn to_stored(&self, name: &str) -> Result<S, BoxDynError> {
-        // A derived `Deserialize` skips the rule, and `From` can round. Such a row could never be loaded again.
-        T::try_from(self.clone().into()).map_err(|_| UnstorableValue::refused_by(name))?;
-        Ok(self.clone().into())
+        // A struct literal skips the rule, and `From` can round. Such a row could never be loaded again.
+        let reason = "its `TryFrom` refuses the result of its `From`";
+        T::try_from(self.to_unchecked()).map_err(|_| UnstorableValue::refused_by(name, reason))?;
+        Ok(self.to_unchecked())
+    }
+
+    fn to_unchecked(&self) -> S {
+        self.clone().into()
     }
 
     fn from_stored(stored: S, name: &str) -> Result<Self, BoxDynError> {
-        T::try_from(stored).map_err(|_| InvalidValue::refused_by(name).into())
+        T::try_from(stored).map_err(|_| InvalidValue::refused_by("TryFrom", name).into())
     }
 }

@@ -64,9 +64,9 @@ impl InvalidValue {
         )
     }
 
-    /// The error for a column whose value the newtype with this name refuses.
-    pub(crate) fn refused_by(newtype: &str) -> Self {
-        Self::new(format!("the `TryFrom` of `{newtype}` refuses the value"))
+    /// The error for columns that break the `rule` of the value object with this name.
+    pub(crate) fn refused_by(rule: &str, name: &str) -> Self {
+        Self::new(format!("the `{rule}` of `{name}` refuses the value"))
     }
 
     /// Says where the value is stored.

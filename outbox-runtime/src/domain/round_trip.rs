@@ -154,7 +154,7 @@ fn explain(value: &dyn Walk, reason: String) -> Loss {
     match (too_deep.into_inner(), suspects.into_inner().join(", ")) {
         (Some(path), _) => Loss::TooDeep(path),
         (None, suspects) if suspects.is_empty() => Loss::Unreadable(format!(
-            "{reason}; make its `Serialize` and `Deserialize` match"
+            "{reason}; correct the value, or make its `Serialize` and `Deserialize` match"
         )),
         (None, suspects) => Loss::Unreadable(format!(
             "{reason}; check {suspects}: inside `flatten`, `tag` and `untagged`, serde can't read 128-bit integers, \

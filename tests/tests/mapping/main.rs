@@ -39,6 +39,7 @@ mod random_shapes;
 mod random_values;
 mod references;
 mod required_events;
+mod rules;
 mod schemas;
 mod shared_tables;
 mod sibling_keys;

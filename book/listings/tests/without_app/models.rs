@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use book_listings::postgres;
 use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
+use time::Date;
 
 typed_id! { pub struct DriverId(i64); }
 
@@ -20,6 +21,29 @@ pub enum Visibility {
     Public = 2,
 }
 // ANCHOR_END: integers
+
+// ANCHOR: checked
+#[value_object(check = Self::check)]
+pub struct Period {
+    start: Date,
+    end: Date,
+}
+
+impl Period {
+    pub fn new(start: Date, end: Date) -> Result<Self, &'static str> {
+        let period = Self { start, end };
+        period.check()?;
+        Ok(period)
+    }
+
+    fn check(&self) -> Result<(), &'static str> {
+        if self.end < self.start {
+            return Err("a period can't end before it starts");
+        }
+        Ok(())
+    }
+}
+// ANCHOR_END: checked
 
 // ANCHOR: converted
 #[value_object(stored_as = i16)]

@@ -237,7 +237,11 @@ pub(crate) const VALUE_OBJECT: Hints = &[
         "write `#[aggregate(embed)]` on the aggregate's field",
     ),
     (
-        "validate try_from into",
+        "validate validator validation invariant rule",
+        "write `check = Self::check`, with `fn check(&self) -> Result<(), E>`",
+    ),
+    (
+        "try_from into",
         "write the column's type, such as `stored_as = i32`, on a newtype; a load then calls its `TryFrom`",
     ),
     ("primary_key composite key", "write `id` for a composite id"),
@@ -257,6 +261,10 @@ pub(crate) const VALUE_OBJECT_FIELD: Hints = &[
     ("generated", NOT_GENERATED),
     ("sequence", NOT_GENERATED),
     ("skip", "all fields of a value object are stored"),
+    (
+        "check validate",
+        "write `check = Self::check` in the attribute of the value object, or give the field a type with its own `check`",
+    ),
     (
         "id",
         "a value object has no id; write `#[entity]` on the struct",

@@ -49,12 +49,12 @@ impl UnstorableValue {
         }
     }
 
-    /// The error for a newtype that refuses its own stored value.
-    pub(crate) fn refused_by(newtype: &str) -> Self {
+    /// The error for a value object that a load would refuse.
+    pub(crate) fn refused_by(name: &str, reason: &str) -> Self {
         Self {
-            subject: format!("the value object `{newtype}`"),
+            subject: format!("the value object `{name}`"),
             place: "in a column",
-            loss: Loss::Unreadable("its `TryFrom` refuses the result of its `From`".to_owned()),
+            loss: Loss::Unreadable(reason.to_owned()),
         }
     }
 

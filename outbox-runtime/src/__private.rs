@@ -13,6 +13,7 @@ mod key;
 mod key_offset;
 mod map_key;
 mod root_traits;
+mod rule;
 mod saga;
 mod saga_checks;
 mod sequence;
@@ -100,6 +101,7 @@ pub use self::key_offset::{
     IdParts, KeyType, KeyTypeDefaults, WithoutOffset, Wrapper, is_with_offset,
 };
 pub use self::map_key::{KeyFacts, KeyProbe, KeyProbeDefaults};
+pub use self::rule::{CheckResult, Rule, broken_rule};
 pub use self::saga::{saga_handler, saga_timeouts};
 pub use self::saga_checks::{
     AddFieldOrCorrelateAttribute, CorrelationField, DeclaredEvent, MethodsOf, NotAnEvent,

@@ -249,6 +249,13 @@ pub fn entity(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// A newtype or an enum without data is one column, and needs no `embed`. An enum with data also has one for each field name.
 /// `rename_all` on the enum and `rename = "..."` on a variant set the labels. `stored_as = i32` stores the discriminant instead, which each variant must declare.
 /// On a newtype, `stored_as = i32` names the column's type. A load calls its `TryFrom<i32>`, and a save `From` on a clone.
+///
+/// `check = Self::check` names a `fn(&Self) -> Result<(), E>` that each load and save calls. It fits a struct, a newtype without
+/// `stored_as`, and an enum with data.
+///
+/// A type with `check`, or a newtype with `stored_as`, gets `Serialize` and `Deserialize` unless it has one of them. That
+/// `Deserialize` applies the rule, and so does a derive below the attribute. With `serde = custom`, the attribute adds neither trait
+/// and changes no derive.
 #[proc_macro_attribute]
 pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
     expand("value_object", arguments, item, value_object::value_object)

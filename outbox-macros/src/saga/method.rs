@@ -35,8 +35,12 @@ pub(super) fn read(function: &mut ImplItemFn, saga: &str, diagnostics: &Diagnost
     let attributes = MethodAttributes::take(&mut function.attrs, diagnostics);
     let signature = &function.sig;
     let role = role(signature, &attributes, saga);
-    check_qualifiers(signature, diagnostics);
-    let arguments = arguments(signature, role, diagnostics);
+    let arguments = if reject_unit_of_work(signature, diagnostics) {
+        None
+    } else {
+        check_qualifiers(signature, diagnostics);
+        arguments(signature, role, diagnostics)
+    };
     let context = arguments
         .as_ref()
         .and_then(|arguments| arguments.context.as_ref());
@@ -82,6 +86,24 @@ fn returns(signature: &Signature, names: &[&str]) -> bool {
     last_segment(ty).is_some_and(|last| names.iter().any(|name| last.ident == name))
 }
 
+/// A method that is written like a handler is one mistake, also with `async` and a type parameter for the database.
+fn reject_unit_of_work(signature: &Signature, diagnostics: &Diagnostics) -> bool {
+    let found = signature.inputs.iter().find_map(|input| match input {
+        FnArg::Typed(typed) => unit_of_work(&typed.ty).map(|_| &typed.ty),
+        FnArg::Receiver(_) => None,
+    });
+    let Some(ty) = found else { return false };
+    let problem = match signature.asyncness {
+        Some(_) => "does no I/O; remove `async` and the unit of work",
+        None => "has no unit of work; remove it",
+    };
+    diagnostics.error(
+        ty,
+        format!("a saga method {problem}, and raise an event whose handler changes the aggregate"),
+    );
+    true
+}
+
 fn check_qualifiers(signature: &Signature, diagnostics: &Diagnostics) {
     if let Some(token) = &signature.asyncness {
         diagnostics.error(token, "a saga method can't be async; remove `async`, and raise an event whose handler does the I/O");
@@ -116,15 +138,6 @@ fn arguments(signature: &Signature, role: Role, diagnostics: &Diagnostics) -> Op
         diagnostics.error(tokens, message);
         None
     };
-    if let Some(argument) = typed
-        .iter()
-        .find(|argument| unit_of_work(&argument.ty).is_some())
-    {
-        return reject(
-            &argument.ty,
-            "a saga method has no unit of work; remove it, and raise an event whose handler changes the aggregate",
-        );
-    }
     let mut states = Vec::new();
     while let Some(state) = typed.last().and_then(|last| inner_type(&last.ty, "State")) {
         states.insert(0, state);

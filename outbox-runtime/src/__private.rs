@@ -61,9 +61,10 @@ pub use crate::handler::{
 pub use crate::policy::retry::RetryRule;
 pub use crate::saga::SagaContext;
 pub use crate::saga::definition::{
-    AfterEndMethod, Method, Next, On, RaisedBySaga, Saga, SagaRaises, SagaRegistration, SagaState,
-    Timeout, TimeoutMethod, id_text, read_state,
+    Next, RaisedBySaga, Saga, SagaRaises, SagaRegistration, SagaState, Timeout, TimeoutMethod,
+    id_text, read_state,
 };
+pub use crate::saga::methods::EventMethods;
 pub use crate::store::trace::{LAST, Trace, trace};
 pub use crate::store::{
     AggregateRows, AsRow, Backend, Change, Child, ChildRow, ChildTable, Children, Collection,
@@ -100,12 +101,13 @@ pub use self::key_offset::{
 pub use self::saga::{saga_handler, saga_timeouts};
 pub use self::saga_checks::{
     AddFieldOrCorrelateAttribute, CorrelationField, DeclaredEvent, MethodsOf, NotAnEvent,
-    WithoutMethods, upcast_state,
+    WithoutMethods, share_an_event, upcast_state,
 };
 pub use self::sequence::*;
 pub use self::signature::{
-    BareEvent, BatchElement, CallOutput, CheckedType, EventArgument, HandlerOutput, JobOutput,
-    StateArgument, StateValue, UnitOfWorkArgument, has_stores_bound,
+    BareEvent, BatchElement, CallOutput, CheckedType, CorrelatedByField, EventArgument,
+    HandlerOutput, JobOutput, QueuedByField, StateArgument, StateValue, UnitOfWorkArgument,
+    has_stores_bound,
 };
 pub use self::stored_as::StoredAs;
 pub use self::transaction_end::TransactionEnd;

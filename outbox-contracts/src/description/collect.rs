@@ -180,6 +180,10 @@ impl Description {
                 .or_default();
             consumer.renamed_from.extend(names(one.renamed_from));
             consumer.gets_history |= one.start.is_some();
+            // A handler has room for one failure event, so those of an enum belong to its consumer.
+            if handler.failure_event.is_none() {
+                consumer.raises.extend(names(failure_events(one)));
+            }
             consumer.handles.push(handler);
             service
                 .calls
@@ -330,13 +334,20 @@ fn handler(one: &'static HandlerRegistration) -> Option<Handler> {
         }),
         waits_for_gaps: facts.waits_for_gaps,
         call: one.after.map(|call| call.name.to_owned()),
-        failure_event: one.failure_event().map(|event| event.name().to_owned()),
+        failure_event: match failure_events(one) {
+            &[only] => Some(only.to_owned()),
+            _ => None,
+        },
         // A key with the message's id never contains the tenant.
         unique_across_tenants: one.is_unique_across_tenants
             && (one.template.is_some() || facts.sequence.is_some()),
         without_tenant: !one.needs_tenant,
         ..Handler::default()
     })
+}
+
+fn failure_events(one: &HandlerRegistration) -> &'static [&'static str] {
+    one.failure_event().map_or(&[], |event| event.names())
 }
 
 fn call(call: &CallRegistration) -> Call {
@@ -360,10 +371,10 @@ fn saga(facts: &SagaFacts, format: Format) -> Saga {
     let state_of = |id: fn() -> TypeId| all::<StateFacts>().find(|one| (one.state)() == id());
     let mut states = iter::successors(state_of(facts.state), |one| state_of(one.upcast_from?))
         .map(|one| Shape::declared(one.trace, one.defaults, format).fields);
-    let handles = facts.steps.iter().map(|step| Handler {
+    let handles = (facts.steps)().into_iter().map(|step| Handler {
         event: step.event.to_owned(),
         versions: Versions::new(step.versions),
-        key: Key::of_payload(step.correlate),
+        key: Key::of_message(step.correlation, step.event, step.correlate),
         unique_across_tenants: saga.is_unique_across_tenants,
         without_tenant: !saga.needs_tenant,
         starts: step.starts,
@@ -382,7 +393,7 @@ fn saga(facts: &SagaFacts, format: Format) -> Saga {
             .iter()
             .map(|&(name, former)| (name.to_owned(), names(former)))
             .collect(),
-        raises: names(saga.events),
+        raises: names(&saga.events.concat()),
     }
 }
 

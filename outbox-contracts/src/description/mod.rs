@@ -15,7 +15,8 @@ use std::io::{Write, stderr};
 use std::path::PathBuf;
 
 use outbox_runtime::__private::facts::AppFacts;
-use outbox_runtime::prelude::{App, Backend, DomainEvent};
+use outbox_runtime::EventSet;
+use outbox_runtime::prelude::{App, Backend};
 
 use self::file::{Accepted, FILE_NAME, Format, Service};
 pub use self::map::ServiceMap;
@@ -72,14 +73,17 @@ impl Description {
     }
 
     /// Declares an event that the service raises without an aggregate and outside of handlers, as an endpoint can.
-    pub fn raises<E: DomainEvent>(mut self) -> Self {
-        self.raised.push((E::NAME, None));
+    pub fn raises<E: EventSet>(mut self) -> Self {
+        let events = E::__NAMES.iter().map(|&name| (name, None));
+        self.raised.extend(events);
         self
     }
 
     /// Declares an event that a consumer raises, for the [`ServiceMap`]. It is not compared with the handlers' code.
-    pub fn consumer_raises<E: DomainEvent>(mut self, consumer: impl Into<String>) -> Self {
-        self.raised.push((E::NAME, Some(consumer.into())));
+    pub fn consumer_raises<E: EventSet>(mut self, consumer: impl Into<String>) -> Self {
+        let consumer = Some(consumer.into());
+        let events = E::__NAMES.iter().map(|&name| (name, consumer.clone()));
+        self.raised.extend(events);
         self
     }
 

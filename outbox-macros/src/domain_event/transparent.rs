@@ -109,6 +109,7 @@ fn wrapped(variant: &Variant) -> Option<Wrapped> {
 #[derive(Default)]
 struct Parts {
     aliases: TokenStream,
+    paths: TokenStream,
     names: TokenStream,
     decoders: TokenStream,
     inner: TokenStream,
@@ -123,6 +124,7 @@ fn expand(ident: &Ident, variants: &[Wrapped], runtime: &RuntimePath) -> TokenSt
     }
     let Parts {
         aliases,
+        paths,
         names,
         decoders,
         inner,
@@ -130,7 +132,10 @@ fn expand(ident: &Ident, variants: &[Wrapped], runtime: &RuntimePath) -> TokenSt
         open,
     } = parts;
     let name = unraw(ident);
-    let registration = output::register(runtime, quote!(#runtime::TransparentEnum(&[#names])));
+    let registration = output::register(
+        runtime,
+        quote!(#runtime::TransparentEnum { variants: &[#paths], events: &[#names] }),
+    );
     quote! {
         const _: () = {
             #aliases
@@ -201,6 +206,8 @@ fn add_variant(
         #when type #alias = #checked;
         #when #is_unique
     });
+    let path = format!("{}::{}", unraw(ident), unraw(variant));
+    parts.paths.extend(quote!(#when #path,));
     parts.names.extend(quote!(#when #name,));
     parts.decoders.extend(quote!(#when #set::__FIRST,));
     let pattern = quote!(#when #ident::#variant(__event));

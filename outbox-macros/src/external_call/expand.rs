@@ -6,7 +6,7 @@ use syn::spanned::Spanned;
 use syn::{ExprPath, Type};
 
 use crate::item::function::text;
-use crate::item::{error_span, probe, unraw};
+use crate::item::{error_span, of_events, probe, unraw};
 use crate::output::{describe, duration, option, register, required_states, state_argument};
 use crate::runtime_path::RuntimePath;
 
@@ -142,10 +142,10 @@ fn declaration(call: &ExternalCall, function: &TokenStream, runtime: &RuntimePat
         quote! {
             #runtime::DeclaredCall {
                 name: #name,
-                event_type: {
+                events: {
                     #[allow(unused_imports)]
                     use #runtime::NotAnEvent as _;
-                    #runtime::DeclaredEvent::<#event>::NAME
+                    #runtime::DeclaredEvent::<#event>::NAMES
                 },
                 function: #function,
                 file: ::core::file!(),
@@ -169,12 +169,13 @@ fn request(
         .map(|state| state_argument(state, &quote!(__given), runtime));
     let second = call.takes_call.then(|| quote!(__call,));
     let result = result(quote!(&__event, #second #(#states),*));
+    let open = of_events(event, "__open", runtime);
     // rustc reports a future that is not `Send` on the function's name.
     let span = error_span(function);
     let runtime = runtime.at(span);
     quote_spanned! {span=>
         |__message, __call, __given| #runtime::Box::pin(async move {
-            let __event = #runtime::open(__message, |__one| <#event as #runtime::DomainEvent>::decode(__one.metadata.schema_version, &__one.payload))?.event;
+            let __event = #runtime::open(__message, #open)?.event;
             let __result = #result;
             __CODEC.encode(__result, #equality)
         })

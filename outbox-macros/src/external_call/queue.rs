@@ -7,9 +7,10 @@ use syn::{Ident, LitStr, Path, Type};
 
 use crate::attribute::{Argument, Arguments, Syntax, hints};
 use crate::diagnostics::Diagnostics;
+use crate::item::with_fields;
 use crate::output::option;
 use crate::runtime_path::RuntimePath;
-use crate::template::{Template, message_function, open_event, read_for_message};
+use crate::template::{Template, message_function, open_event, read_for_queue, reads_fields};
 
 const SYNTAX: Syntax = Syntax {
     attribute: "external_call(queue(..))",
@@ -124,6 +125,9 @@ impl Queue {
     /// The fields `queue` and `unique` of the registration.
     pub(super) fn expand(&self, is_job: bool, event: &Type, runtime: &RuntimePath) -> TokenStream {
         let fill = |(template, literal): &(Template, LitStr)| {
+            let checked =
+                reads_fields(template).then(|| with_fields(event, "QueuedByField", runtime));
+            let event = checked.as_ref().unwrap_or(event);
             let function = message_function("__fill", (template, literal), event, runtime);
             quote!({ #function __fill })
         };
@@ -169,7 +173,7 @@ fn per(argument: &Argument, diagnostics: &Diagnostics) -> Option<Per> {
 
 fn template(literal: LitStr, diagnostics: &Diagnostics) -> (Template, LitStr) {
     (
-        read_for_message(&literal, "{event.customer}", diagnostics),
+        read_for_queue(&literal, "{event.customer}", diagnostics),
         literal,
     )
 }

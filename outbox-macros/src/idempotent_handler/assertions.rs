@@ -3,10 +3,10 @@
 
 use proc_macro2::TokenStream;
 use quote::{ToTokens, quote, quote_spanned};
+use syn::Type;
 use syn::spanned::Spanned;
-use syn::{Ident, Type};
 
-use crate::item::error_span;
+use crate::item::{error_span, of_events};
 use crate::runtime_path::RuntimePath;
 use crate::template::{access, reads_event, refuse_offsets};
 
@@ -35,13 +35,6 @@ fn offsets(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     let key = (&handler.template, &handler.literal);
     let stream = handler.check.as_ref().and_then(Check::stream);
     [key].into_iter().chain(stream).map(check).collect()
-}
-
-/// A constant of the runtime's trait `EventSet`. rustc reports a type that is not an event once, on that type.
-pub(super) fn of_events(event: &Type, constant: &str, runtime: &RuntimePath) -> TokenStream {
-    let span = error_span(event.span());
-    let (runtime, constant) = (runtime.at(span), Ident::new(constant, span));
-    quote_spanned!(span=> <#event as #runtime::EventSet>::#constant)
 }
 
 /// The event's type must decode all `versions`.

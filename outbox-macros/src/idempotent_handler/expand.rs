@@ -5,7 +5,7 @@ use quote::{ToTokens, quote, quote_spanned};
 use syn::spanned::Spanned;
 use syn::{Generics, Ident};
 
-use crate::item::{error_span, unraw};
+use crate::item::{error_span, of_events, unraw};
 use crate::output::{
     describe, option, optional_duration, register, required_states, state_argument,
 };
@@ -13,7 +13,7 @@ use crate::runtime_path::RuntimePath;
 use crate::template::message_function;
 
 use super::after;
-use super::assertions::{self, of_events};
+use super::assertions;
 use super::attr::Start;
 use super::model::{Database, Handler};
 

@@ -31,7 +31,7 @@ use syn::{Attribute, Field, Generics, Item, Meta, Type};
 use crate::attribute::{Arguments, Syntax};
 use crate::diagnostics::Diagnostics;
 
-pub(crate) use checked::{behind_alias, checked};
+pub(crate) use checked::{behind_alias, checked, of_events, with_fields};
 pub(crate) use children::{CHILD_KEYS, ChildField};
 pub(crate) use children_code::ChildrenCode;
 pub(crate) use column::{Column, ColumnKind, Role, check_distinct, reject_keys};

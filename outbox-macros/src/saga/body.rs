@@ -96,9 +96,13 @@ fn binding(tokens: &[TokenTree], locals: &Locals) -> Option<(Ident, Option<Strin
     let Pat::Ident(pattern) = pattern else {
         return None;
     };
+    let of_value = local.init.and_then(|init| type_name(&init.expr, locals));
     let name = match declared {
-        Some(Type::Path(declared)) => type_in(&declared.path),
-        _ => local.init.and_then(|init| type_name(&init.expr, locals)),
+        Some(Type::Path(declared)) => type_in(&declared.path).map(|declared| {
+            let variant = of_value.filter(|name| name.starts_with(&format!("{declared}::")));
+            variant.unwrap_or(declared)
+        }),
+        _ => of_value,
     };
     Some((pattern.ident, name))
 }
@@ -116,12 +120,12 @@ fn type_name(value: &Expr, locals: &Locals) -> Option<String> {
     }
 }
 
-/// The `A` in `events::A`, `A::new` and `A::Variant`.
+/// The `A` in `events::A` and `A::new`, and the `A::Variant` in `events::A::Variant`.
 fn type_in(path: &Path) -> Option<String> {
-    let mut names = path.segments.iter().map(|segment| unraw(&segment.ident));
-    names
-        .find(|name| name.starts_with(char::is_uppercase))
-        .filter(|name| name != "Self" && name != "Default")
+    let names = path.segments.iter().map(|segment| unraw(&segment.ident));
+    let names = Vec::from_iter(names.filter(|name| name.starts_with(char::is_uppercase)));
+    let first = names.first()?;
+    (first != "Self" && first != "Default").then(|| names.join("::"))
 }
 
 fn variable(expression: &Expr) -> Option<&Ident> {

@@ -2,19 +2,18 @@
 
 use std::time::Duration;
 
-use proc_macro2::{TokenStream, TokenTree};
-use quote::{ToTokens, quote, quote_spanned};
-use syn::Ident;
-use syn::spanned::Spanned;
+use proc_macro2::TokenStream;
+use quote::quote;
 
 use crate::item::function::text;
-use crate::item::{checked, error_span, unraw};
-use crate::output::{describe, option, register, required_states, state_argument};
+use crate::item::{of_events, unraw};
+use crate::output::{describe, option, register, required_states};
 use crate::runtime_path::RuntimePath;
 
 use super::attr::SagaAttribute;
 use super::checked_state::state_type;
-use super::model::{Event, Role, Saga};
+use super::events::{assert_separate_enums, call, correlation_text, methods};
+use super::model::{Event, Saga};
 
 pub(super) fn expand(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
     let Saga { ty, rust_name, .. } = saga;
@@ -25,7 +24,7 @@ pub(super) fn expand(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
     let timeouts = saga
         .timeouts
         .iter()
-        .map(|timeout| closure(saga, &timeout.method, &quote!(__state), runtime));
+        .map(|timeout| call(saga, &timeout.method, &quote!(__state), runtime));
     let mut states = Vec::from_iter(saga.states.values().flatten().cloned());
     states.sort_by_key(text);
     states.dedup_by_key(|state| text(state));
@@ -33,7 +32,8 @@ pub(super) fn expand(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
     let events = saga
         .events
         .iter()
-        .map(|event| on_event(saga, event, attribute));
+        .map(|event| methods(saga, event, attribute));
+    let assertion = assert_separate_enums(saga, runtime);
     let handlers = saga
         .events
         .iter()
@@ -44,7 +44,11 @@ pub(super) fn expand(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
         runtime,
         quote!(#runtime::saga_timeouts::<__State>(#location)),
     );
-    let facts = facts(saga, attribute);
+    let facts = describe(
+        runtime,
+        rust_name,
+        |path| quote!(SagaFacts::of::<__State>(#path)),
+    );
     quote! {
         #constants
 
@@ -55,11 +59,12 @@ pub(super) fn expand(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
             #[automatically_derived]
             impl #runtime::Saga for #ty where __State: #runtime::SagaState {
                 const REGISTRATION: #runtime::SagaRegistration = #registration;
-                const TIMEOUTS: &'static [#runtime::TimeoutMethod<Self>] = &[#(#timeouts),*];
+                const TIMEOUTS: &'static [#runtime::TimeoutMethod<Self>] = &[#(|__state, __saga, __given| #timeouts),*];
+                const METHODS: &'static [#runtime::EventMethods<Self>] = &[#(#events),*];
             }
 
             #states
-            #(#events)*
+            #assertion
             #register_saga
             #register_timeouts
             #(#handlers)*
@@ -68,7 +73,7 @@ pub(super) fn expand(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
     }
 }
 
-/// Implementations for a saga with errors. They accept every event.
+/// Implementations for a saga with errors.
 pub(super) fn stubs(
     saga: &Saga,
     ty: &TokenStream,
@@ -83,16 +88,7 @@ pub(super) fn stubs(
         impl #runtime::Saga for #ty {
             const REGISTRATION: #runtime::SagaRegistration = #error;
             const TIMEOUTS: &'static [#runtime::TimeoutMethod<Self>] = &[];
-        }
-
-        #[automatically_derived]
-        impl<__E> #runtime::On<__E> for #ty {
-            const METHOD: ::core::option::Option<#runtime::Method<Self, __E>> = #error;
-            const AFTER_END: ::core::option::Option<#runtime::AfterEndMethod<Self, __E>> = #error;
-
-            fn correlate(_: &__E) -> Self::Id {
-                ::core::unreachable!()
-            }
+            const METHODS: &'static [#runtime::EventMethods<Self>] = &[];
         }
     }
 }
@@ -163,76 +159,6 @@ fn registration(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
     }
 }
 
-/// Calls a method with the arguments `first`, the context and its states. It also accepts a method with `&self`.
-fn closure(saga: &Saga, name: &Ident, first: &TokenStream, runtime: &RuntimePath) -> TokenStream {
-    let states = saga.states.get(name).into_iter().flatten();
-    let states = states.map(|state| state_argument(state, &quote!(__given), runtime));
-    quote! {
-        |#first, __saga, __given| ::core::result::Result::Ok(Self::#name(#first, __saga, #(#states),*))
-    }
-}
-
-fn on_event(saga: &Saga, event: &Event, attribute: &SagaAttribute) -> TokenStream {
-    let ty = &event.ty;
-    let span = error_span(ty.span());
-    let runtime = &attribute.runtime.at(span);
-    let step = |name| closure(saga, name, &quote!(__state, __event), runtime);
-    let method = option(event.method.as_ref().map(|(role, name)| {
-        let (variant, closure) = match role {
-            Role::Start => (
-                quote!(Start),
-                closure(saga, name, &quote!(__event), runtime),
-            ),
-            _ => (quote!(Step), step(name)),
-        };
-        quote!(#runtime::Method::#variant(#closure))
-    }));
-    let after_end = option(event.after_end.as_ref().map(step));
-    let saga = &saga.ty;
-    let correlate = correlate(event, attribute.correlate.clone(), runtime);
-    quote_spanned! {span=>
-        #[automatically_derived]
-        impl #runtime::On<#ty> for #saga where __State: #runtime::SagaState {
-            const METHOD: ::core::option::Option<#runtime::Method<Self, #ty>> = #method;
-            const AFTER_END: ::core::option::Option<#runtime::AfterEndMethod<Self, #ty>> = #after_end;
-            #correlate
-        }
-    }
-}
-
-fn correlate(event: &Event, mut field: Option<Ident>, runtime: &RuntimePath) -> TokenStream {
-    let ty = &event.ty;
-    let span = error_span(ty.span());
-    if let Some(expression) = &event.correlate {
-        let argument = event_variable(expression.to_token_stream())
-            .unwrap_or_else(|| Ident::new("event", span));
-        return quote! {
-            #[allow(unused_variables)]
-            fn correlate(#argument: &#ty) -> Self::Id {
-                #expression
-            }
-        };
-    }
-    if let Some(field) = &mut field {
-        field.set_span(span);
-    }
-    quote_spanned! {span=>
-        fn correlate(__event: &#ty) -> Self::Id {
-            let __event = #runtime::AddFieldOrCorrelateAttribute::new(__event);
-            #runtime::CorrelationField::<Self::Id>::to_id(&__event.#field)
-        }
-    }
-}
-
-/// The user's own `event` token. Another one would not resolve if the expression is an argument of `macro_rules!`.
-fn event_variable(tokens: TokenStream) -> Option<Ident> {
-    tokens.into_iter().find_map(|token| match token {
-        TokenTree::Ident(ident) if ident == "event" => Some(ident),
-        TokenTree::Group(group) => event_variable(group.stream()),
-        _ => None,
-    })
-}
-
 fn register_handler(saga: &Saga, event: &Event, attribute: &SagaAttribute) -> TokenStream {
     let runtime = &attribute.runtime;
     let key = correlation_text(event, attribute);
@@ -242,16 +168,15 @@ fn register_handler(saga: &Saga, event: &Event, attribute: &SagaAttribute) -> To
     } else {
         &key
     };
-    let method = event.method.as_ref().map(|(_, name)| name);
-    let method = method
-        .or(event.after_end.as_ref())
-        .map(unraw)
-        .unwrap_or_default();
+    let mut names = [&event.start, &event.step, &event.after_end]
+        .into_iter()
+        .flatten();
+    let method = names.next().map(unraw).unwrap_or_default();
     let location = location(&format!("{}::{method}", saga.rust_name));
-    let event = checked(&event.ty, "DomainEvent", "VERSION", runtime);
+    let [first, wrapped] = ["__FIRST", "__WRAPPED"].map(|item| of_events(&event.ty, item, runtime));
     register(
         runtime,
-        quote!(#runtime::saga_handler::<__State, #event>(#key, #location)),
+        quote!(#runtime::saga_handler::<__State>(&#first, #wrapped, #key, #location)),
     )
 }
 
@@ -261,30 +186,5 @@ fn location(name: &str) -> TokenStream {
         ::core::concat!(::core::module_path!(), "::", #name),
         ::core::file!(),
         ::core::line!()
-    )
-}
-
-/// The expression of `correlate`, as a template.
-fn correlation_text(event: &Event, attribute: &SagaAttribute) -> String {
-    let field = &attribute.correlate;
-    let expression = event
-        .correlate
-        .as_ref()
-        .map_or_else(|| quote!(event.#field), ToTokens::to_token_stream);
-    // The spaces between tokens depend on the compiler's version.
-    format!("{{{expression}}}").replace(char::is_whitespace, "")
-}
-
-fn facts(saga: &Saga, attribute: &SagaAttribute) -> Option<TokenStream> {
-    let runtime = &attribute.runtime;
-    let steps = saga.events.iter().map(|event| {
-        let template = correlation_text(event, attribute);
-        let event = checked(&event.ty, "DomainEvent", "VERSION", runtime);
-        quote!(#runtime::facts::StepFacts::of::<__State, #event>(#template))
-    });
-    describe(
-        runtime,
-        &saga.rust_name,
-        |path| quote!(SagaFacts::of::<__State>(#path, &[#(#steps),*])),
     )
 }

@@ -3,6 +3,7 @@
 mod attr;
 mod body;
 mod checked_state;
+mod events;
 mod expand;
 mod method;
 mod model;

@@ -16,10 +16,11 @@ pub(super) struct Saga {
     pub(super) undos: BTreeSet<(String, String)>,
 }
 
-/// An event with its methods: at most one before the end and one after it.
+/// An event, or an enum of events, with its methods: at most one in each role.
 pub(super) struct Event {
     pub(super) ty: Type,
-    pub(super) method: Option<(Role, Ident)>,
+    pub(super) start: Option<Ident>,
+    pub(super) step: Option<Ident>,
     pub(super) after_end: Option<Ident>,
     pub(super) correlate: Option<Expr>,
 }

@@ -171,10 +171,10 @@ fn expand(ident: &Ident, item: &Item, attribute: &StateAttribute) -> TokenStream
         impl #runtime::SagaState for #ident {
             type Id = #id;
             const VERSION: ::core::primitive::u32 = #version;
-            const EVENTS: &'static [&'static ::core::primitive::str] = {
+            const EVENTS: &'static [&'static [&'static ::core::primitive::str]] = {
                 #[allow(unused_imports)]
                 use #runtime::NotAnEvent as _;
-                &[#(#runtime::DeclaredEvent::<#events>::NAME),*]
+                &[#(#runtime::DeclaredEvent::<#events>::NAMES),*]
             };
             #upcast
             #comparison

@@ -68,6 +68,10 @@ fn a_mistake_in_a_method_is_one_error() {
         ("fn f(self, _: &B, CTX) -> Next", "write `&mut self`"),
         ("fn f(&self, _: B, CTX) -> Next", "shared reference"),
         ("fn f(&self, _: &B, CTX) -> Self", "has no `self`"),
+        (
+            "async fn f<DB>(&self, _: &B, _: &mut UnitOfWork<DB>) -> Result<()>",
+            "remove `async` and",
+        ),
         ("fn f(_: &B, CTX) -> Next", "add `&mut self`"),
         ("#[cfg(test)] fn f(_: &B, CTX) -> S", "whole `impl`"),
         ("#[correlate] fn f(_: &B, CTX) -> S", "an expression"),
@@ -111,7 +115,7 @@ fn compensations_are_found_in_literals_constructors_and_variables() {
         let undo: events::H = self.undo();
         saga.raise_with_undo(request.clone(), undo);
     });
-    let expected = [("A", "B"), ("C", "D"), ("G", "H")];
+    let expected = [("A", "B"), ("C::Variant", "D"), ("G", "H")];
     assert_eq!(
         found,
         expected.map(|(one, other)| (one.into(), other.into()))

@@ -105,7 +105,8 @@ fn events(methods: &[Method], diagnostics: &Diagnostics) -> Vec<Event> {
         } else {
             let mut event = Event {
                 ty: ty.clone(),
-                method: None,
+                start: None,
+                step: None,
                 after_end: None,
                 correlate: None,
             };
@@ -121,7 +122,8 @@ fn add_method(event: &mut Event, method: &Method, diagnostics: &Diagnostics) {
     let ident = method.ident.clone();
     let earlier = match method.role {
         Role::AfterEnd => event.after_end.replace(ident),
-        role => event.method.replace((role, ident)).map(|(_, ident)| ident),
+        Role::Start => event.start.replace(ident),
+        Role::Step | Role::Timeout => event.step.replace(ident),
     };
     if let Some(earlier) = earlier {
         diagnostics.error(

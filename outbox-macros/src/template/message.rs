@@ -10,7 +10,7 @@ use crate::diagnostics::Diagnostics;
 use crate::item::error_span;
 use crate::runtime_path::RuntimePath;
 
-use super::{Template, access, fill};
+use super::{Template, access, fill, member, method_of_event};
 
 /// The fields of an envelope that a key can contain.
 const ENVELOPE_FIELDS: [&str; 8] = [
@@ -26,6 +26,25 @@ const ENVELOPE_FIELDS: [&str; 8] = [
 
 /// Reads a template with the placeholders of a key. `example` is a suitable one.
 pub(crate) fn read_for_message(
+    literal: &LitStr,
+    example: &str,
+    diagnostics: &Diagnostics,
+) -> Template {
+    let template = read_for_queue(literal, example, diagnostics);
+    // The start of a release compares the texts of stored keys, and would miss a changed method.
+    if template
+        .placeholders()
+        .any(|path| method_of_event(path).is_some())
+    {
+        let message =
+            format!("a stored key can't call a method; write a field of the event, or `{example}`");
+        diagnostics.error(literal, message);
+    }
+    template
+}
+
+/// Like [`read_for_message`], but a placeholder can also call a method of the event.
+pub(crate) fn read_for_queue(
     literal: &LitStr,
     example: &str,
     diagnostics: &Diagnostics,
@@ -101,6 +120,11 @@ pub(crate) fn reads_event(template: &Template) -> bool {
         .any(|path| path.first().is_some_and(|first| first == "event"))
 }
 
+pub(crate) fn reads_fields(template: &Template) -> bool {
+    let mut paths = template.placeholders();
+    paths.any(|path| path.len() > 1 && method_of_event(path).is_none())
+}
+
 /// Decodes `message` into the variable `event`.
 pub(crate) fn open_event(event: &Type, runtime: &RuntimePath) -> TokenStream {
     let span = error_span(event.span());
@@ -116,6 +140,10 @@ pub(crate) fn fill_from_message(
     runtime: &RuntimePath,
 ) -> TokenStream {
     fill(template, literal, runtime, |path| {
+        if let Some(method) = method_of_event(path) {
+            let method = member(method, literal);
+            return quote!(&event.event.#method());
+        }
         match path.split_first() {
             Some((first, rest)) if first == "event" => {
                 let fields = access(rest, literal);

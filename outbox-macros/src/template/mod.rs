@@ -16,7 +16,8 @@ use crate::diagnostics::Diagnostics;
 
 pub(crate) use expand::{access, fill, member};
 pub(crate) use message::{
-    fill_from_message, message_function, open_event, read_for_message, reads_event,
+    fill_from_message, message_function, open_event, read_for_message, read_for_queue, reads_event,
+    reads_fields,
 };
 pub(crate) use offset::{refuse_offset_in_id, refuse_offsets};
 
@@ -142,7 +143,8 @@ impl Parser<'_> {
                 "empty placeholder `{}` in the key; write a field name in it, or `{{}}` for literal braces"
                     .to_owned(),
             );
-        } else if path.iter().all(|segment| is_segment(segment)) {
+        } else if path.iter().all(|segment| is_segment(segment)) || method_of_event(&path).is_some()
+        {
             self.parts.push(Part::Placeholder(path));
         } else {
             self.errors.push(format!(
@@ -208,6 +210,14 @@ fn check_parts(parts: &[Part], example: &str) -> Vec<String> {
 /// Whether the character never occurs in an escaped value.
 fn separates(character: char) -> bool {
     !(character.is_ascii_alphanumeric() || "-._~%".contains(character))
+}
+
+/// The name of the method in a placeholder such as `event.customer()`.
+fn method_of_event(path: &[String]) -> Option<&str> {
+    match path {
+        [first, call] if first == "event" => call.strip_suffix("()").filter(|name| is_ident(name)),
+        _ => None,
+    }
 }
 
 /// Whether the text is a field name, or the index of a tuple field.

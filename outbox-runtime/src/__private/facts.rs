@@ -16,7 +16,8 @@ use sqlx::TypeInfo;
 pub use crate::app::facts::{AppFacts, ScheduleFacts, TenantFacts};
 use crate::domain::{DomainEvent, Message};
 use crate::handler::HandlerRegistration;
-use crate::saga::definition::{Method, On, Saga, SagaRegistration};
+use crate::saga::definition::{Saga, SagaRegistration};
+use crate::saga::methods::EventMethods;
 pub use crate::store::EnumNumbers;
 pub use crate::store::trace::{Expected, LAST, Stop, Trace, trace};
 use crate::store::{AggregateRegistration, Backend, Collection, Table, Variants};
@@ -99,16 +100,16 @@ pub struct SagaFacts {
     pub path: &'static str,
     pub registration: SagaRegistration,
     pub state: fn() -> TypeId,
-    pub steps: &'static [StepFacts],
+    pub steps: fn() -> Vec<StepFacts>,
 }
 
 impl SagaFacts {
-    pub const fn of<S: Saga>(path: &'static str, steps: &'static [StepFacts]) -> Self {
+    pub const fn of<S: Saga>(path: &'static str) -> Self {
         Self {
             path,
             registration: S::REGISTRATION,
             state: TypeId::of::<S>,
-            steps,
+            steps: StepFacts::all::<S>,
         }
     }
 }
@@ -117,24 +118,34 @@ impl SagaFacts {
 pub struct StepFacts {
     pub event: &'static str,
     pub versions: (u32, u32),
-    pub correlate: (&'static str, KeyOf),
+    pub correlation: &'static str,
+    pub correlate: fn(&Message) -> Option<String>,
     pub starts: bool,
     pub continues: bool,
     pub after_end: bool,
 }
 
 impl StepFacts {
-    pub const fn of<S: On<E>, E: DomainEvent>(correlate: &'static str) -> Self {
-        let id_of: KeyOf =
-            |version, payload| Some(S::correlate(&E::decode(version, payload).ok()?).to_string());
-        Self {
-            event: E::NAME,
-            versions: (E::OLDEST_VERSION, E::VERSION),
-            correlate: (correlate, id_of),
-            starts: matches!(S::METHOD, Some(Method::Start(_))),
-            continues: matches!(S::METHOD, Some(Method::Step(_))),
-            after_end: S::AFTER_END.is_some(),
-        }
+    fn all<S: Saga>() -> Vec<Self> {
+        let events = S::METHODS.iter().flat_map(EventMethods::events);
+        let events = BTreeSet::from_iter(events.map(|event| (event.name, event.version_range())));
+        events.into_iter().filter_map(Self::of::<S>).collect()
+    }
+
+    fn of<S: Saga>((event, versions): (&'static str, (u32, u32))) -> Option<Self> {
+        let methods = EventMethods::<S>::find(event, versions.1)?;
+        Some(Self {
+            event,
+            versions,
+            correlation: methods.correlation,
+            correlate: |message| {
+                let methods = EventMethods::<S>::of(message).ok()?;
+                Some((methods.correlate)(message).ok()?.to_string())
+            },
+            starts: methods.start.is_some(),
+            continues: methods.step.is_some(),
+            after_end: methods.after_end.is_some(),
+        })
     }
 }
 

@@ -1,8 +1,8 @@
 use std::time::Duration;
 
-use crate::domain::{DomainEvent, KeyScope};
+use crate::domain::{EventDecoder, KeyScope};
 use crate::handler::{HandlerEntry, HandlerRegistration, SagaKey};
-use crate::saga::definition::{On, Saga};
+use crate::saga::definition::Saga;
 use crate::saga::handlers::{handle_event, handle_timeout};
 use crate::saga::messages::{TIMEOUT_EVENT, event_key, timeout_key};
 
@@ -56,35 +56,38 @@ pub const fn saga_timeouts<S: Saga>(
     }
 }
 
-/// The handler for an event of a saga. `function` is the path of the method.
-pub const fn saga_handler<S: On<E>, E: DomainEvent>(
+/// The handler for a type of event of a saga. `function` is the path of the method.
+pub const fn saga_handler<S: Saga>(
+    first: &'static EventDecoder,
+    wrapped: &'static [EventDecoder],
     key_text: &'static str,
     function: &'static str,
     file: &'static str,
     line: u32,
 ) -> HandlerRegistration {
     HandlerRegistration {
-        event_type: E::NAME,
+        event_type: first.name,
         key_text,
-        versions: (E::OLDEST_VERSION, E::VERSION),
-        key: |message| event_key::<S, E>(message, &KeyScope::default()),
-        decode: |version, payload| E::decode(version, payload).map(drop),
+        versions: first.version_range(),
+        key: |message| event_key::<S>(message, &KeyScope::default()),
+        decode: first.decode,
+        wrapped,
         // The handler of the timeouts has them, so that a missing one is reported once.
         states: Vec::new,
         entries: const {
             &[
-                &SagaKey(event_key::<S, E>),
+                &SagaKey(event_key::<S>),
                 #[cfg(feature = "sqlx-sqlite")]
                 &HandlerEntry::<sqlx::Sqlite> {
-                    call: handle_event::<S, E, _>,
+                    call: handle_event::<S, _>,
                 },
                 #[cfg(feature = "sqlx-postgres")]
                 &HandlerEntry::<sqlx::Postgres> {
-                    call: handle_event::<S, E, _>,
+                    call: handle_event::<S, _>,
                 },
                 #[cfg(feature = "sqlx-mysql")]
                 &HandlerEntry::<sqlx::MySql> {
-                    call: handle_event::<S, E, _>,
+                    call: handle_event::<S, _>,
                 },
             ]
         },

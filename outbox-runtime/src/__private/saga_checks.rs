@@ -4,7 +4,7 @@ use std::marker::PhantomData;
 use std::ops::Deref;
 
 use super::decode::UpcastFrom;
-use crate::domain::{DomainEvent, EventSet, InvalidValue};
+use crate::domain::{DomainEvent, EventDecoder, EventSet, InvalidValue};
 use crate::saga::definition::{Saga, SagaState, read_state};
 
 /// An event whose correlation field is read.
@@ -51,6 +51,35 @@ pub trait NotAnEvent {
 }
 
 impl<E: ?Sized> NotAnEvent for DeclaredEvent<E> {}
+
+/// Whether an event is in two of these enums, at compile time.
+pub const fn share_an_event(mut enums: &[&[EventDecoder]]) -> bool {
+    while let [first, others @ ..] = enums {
+        let mut events = *first;
+        while let [event, rest @ ..] = events {
+            if has_event(others, event.name) {
+                return true;
+            }
+            events = rest;
+        }
+        enums = others;
+    }
+    false
+}
+
+const fn has_event(mut enums: &[&[EventDecoder]], name: &str) -> bool {
+    while let [first, others @ ..] = enums {
+        let mut events = *first;
+        while let [event, rest @ ..] = events {
+            if super::str_eq(event.name, name) {
+                return true;
+            }
+            events = rest;
+        }
+        enums = others;
+    }
+    false
+}
 
 /// A field with the saga's id type.
 #[diagnostic::on_unimplemented(

@@ -1,6 +1,6 @@
 //! Checks of the types in a signature. A macro sees only their names, which can be aliases.
 
-use crate::domain::{Aggregate, Envelope, EventSet};
+use crate::domain::{Aggregate, DomainEvent, Envelope, EventSet};
 use crate::handler::{CallError, HandlerError, State, States};
 use crate::store::{Backend, Stores};
 use crate::unit_of_work::UnitOfWork;
@@ -54,6 +54,22 @@ forms! {
         note = "for a batch, write `&[Envelope<..>]` without an alias"
     )]
     BareEvent[E: EventSet]: E => E;
+
+    /// An event of which a saga's `correlate` names a field.
+    #[diagnostic::on_unimplemented(
+        message = "an enum of events has no field for `correlate`; add `#[correlate(event.saga_id())]` to the method",
+        label = "wraps events",
+        note = "write `saga_id` as a method of `{Self}` that returns the id of each variant"
+    )]
+    CorrelatedByField[E: DomainEvent]: E => E;
+
+    /// An event of which `per` or `unique` names a field.
+    #[diagnostic::on_unimplemented(
+        message = "an enum of events has no field for `per` or `unique`; call a method, as in `{{event.customer()}}`",
+        label = "wraps events",
+        note = "write `customer` as a method of `{Self}` that returns the value of each variant"
+    )]
+    QueuedByField[E: DomainEvent]: E => E;
 
     /// The element of a slice in the first argument of a handler.
     #[diagnostic::on_unimplemented(

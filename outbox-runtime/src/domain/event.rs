@@ -29,7 +29,8 @@ use super::round_trip::{CopyComparison, Loss};
 #[diagnostic::on_unimplemented(
     message = "`{Self}` is not a domain event",
     label = "not a domain event",
-    note = "add `#[domain_event(version = 1)]` to the type; instead of an enum that wraps events, take one of its events"
+    note = "instead of an enum with `#[domain_event(transparent)]`, name each event that it wraps",
+    note = "if `{Self}` is a struct, add `#[domain_event(version = 1)]` to it"
 )]
 pub trait DomainEvent: Serialize + DeserializeOwned + Send + Sync + 'static {
     /// The event's name in messages, such as `"order.placed"`.

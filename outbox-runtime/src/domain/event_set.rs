@@ -38,6 +38,10 @@ use super::event::{AnyEvent, DecodeError, DomainEvent};
     note = "add `#[domain_event(version = 1)]` to the type, or `#[domain_event(transparent)]` to an enum whose variants wrap events"
 )]
 pub trait EventSet: Sized + Send + Sync + 'static {
+    /// Generated code names it, so that rustc reports a type that is not an event once.
+    #[doc(hidden)]
+    const __CHECK: u32 = 0;
+
     /// The names of all events.
     #[doc(hidden)]
     const __NAMES: &'static [&'static str];

@@ -1,23 +1,23 @@
 //! The argument `final_failure` of a handler.
 
 use super::registration::HandlerRegistration;
-use crate::domain::{AnyEvent, DecodeError, DomainEvent, Envelope, EventSet, Message};
+use crate::domain::{AnyEvent, DecodeError, Envelope, EventSet, Message};
 
 /// The entry of a handler that has a failure event.
 pub struct FailureEntry(pub &'static dyn FailureEvent);
 
 /// A [`FailureFunction`] without its types.
 pub trait FailureEvent: Sync {
-    /// The name of the failure event.
-    fn name(&self) -> &'static str;
+    /// The name of the failure event, or those of the events in its enum.
+    fn names(&self) -> &'static [&'static str];
     /// Decodes the failed message, and calls the function.
     fn build(&self, message: &Message, error: &str) -> Result<Box<dyn AnyEvent>, DecodeError>;
 }
 
-/// The user's function for the event `E`, the name of its result, and how to call it.
+/// The user's function for the event `E`, the names of its result, and how to call it.
 pub struct FailureFunction<E, T>(
     T,
-    &'static str,
+    &'static [&'static str],
     fn(&T, Envelope<E>, &str) -> Box<dyn AnyEvent>,
 );
 
@@ -28,7 +28,7 @@ pub struct FailureFunction<E, T>(
     note = "it is not `async`, takes `&{E}` or `Envelope<{E}>` and optionally `error: &str`, and returns a type with `#[domain_event]`"
 )]
 pub trait BuildsFailure<E, Marker> {
-    const NAME: &'static str;
+    const NAMES: &'static [&'static str];
     fn build(&self, failed: Envelope<E>, error: &str) -> Box<dyn AnyEvent>;
 }
 
@@ -36,10 +36,10 @@ pub trait BuildsFailure<E, Marker> {
 macro_rules! signatures {
     ($($number:literal: ($($argument:ty),*) => |$failed:ident, $error:pat_param| ($($value:expr),*);)*) => {$(
         #[diagnostic::do_not_recommend]
-        impl<E, F: DomainEvent, T: Fn($($argument),*) -> F> BuildsFailure<E, [F; $number]> for T {
-            const NAME: &'static str = F::NAME;
+        impl<E, F: EventSet, T: Fn($($argument),*) -> F> BuildsFailure<E, [F; $number]> for T {
+            const NAMES: &'static [&'static str] = F::__NAMES;
             fn build(&self, $failed: Envelope<E>, $error: &str) -> Box<dyn AnyEvent> {
-                Box::new(self($($value),*))
+                self($($value),*).__into_inner()
             }
         }
     )*};
@@ -58,12 +58,12 @@ impl<E, T> FailureFunction<E, T> {
     where
         T: BuildsFailure<E, Marker>,
     {
-        Self(function, T::NAME, T::build)
+        Self(function, T::NAMES, T::build)
     }
 }
 
 impl<E: EventSet, T: Sync> FailureEvent for FailureFunction<E, T> {
-    fn name(&self) -> &'static str {
+    fn names(&self) -> &'static [&'static str] {
         self.1
     }
 

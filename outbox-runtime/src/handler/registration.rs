@@ -214,12 +214,24 @@ impl HandlerRegistration {
     pub fn all() -> impl Iterator<Item = &'static Self> {
         static OF_ENUMS: LazyLock<Vec<HandlerRegistration>> = LazyLock::new(|| {
             let registered = inventory::iter::<HandlerRegistration>.into_iter();
-            Vec::from_iter(registered.flat_map(HandlerRegistration::for_each_variant))
+            let variants = registered.flat_map(HandlerRegistration::for_each_variant);
+            Vec::from_iter(variants.filter(|one| !one.is_replaced()))
         });
         let registered = inventory::iter::<Self>.into_iter();
         registered
             .filter(|one| one.wrapped.is_empty())
             .chain(&*OF_ENUMS)
+    }
+
+    /// Whether a saga takes the event of this variant on its own too. That handler selects among the methods of both.
+    fn is_replaced(&self) -> bool {
+        let replaces = |other: &Self| {
+            other.saga_key().is_some()
+                && other.wrapped.is_empty()
+                && (other.consumer, other.event_type) == (self.consumer, self.event_type)
+                && other.versions == self.versions
+        };
+        self.saga_key().is_some() && inventory::iter::<Self>.into_iter().any(replaces)
     }
 
     fn for_each_variant(&self) -> impl Iterator<Item = Self> {

@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use super::JobId;
 use super::handle::last_job;
-use crate::domain::{DomainEvent, KeyWriter, MessageContext, Tenants};
+use crate::domain::{EventSet, KeyWriter, MessageContext, Tenants};
 use crate::handler::DeclaredJob;
 use crate::handler::{CallRegistration, HandlerRegistration};
 use crate::store::{Backend, Error, Owner};
@@ -66,7 +66,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///
     /// # Cancel safety
     /// See [`UnitOfWork`].
-    pub async fn enqueue<J: DeclaredJob<Event: DomainEvent>>(
+    pub async fn enqueue<J: DeclaredJob<Event: EventSet>>(
         &mut self,
         owner: impl Display,
         event: J::Event,
@@ -81,7 +81,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///
     /// # Cancel safety
     /// See [`UnitOfWork`].
-    pub async fn enqueue_after<J: DeclaredJob<Event: DomainEvent>>(
+    pub async fn enqueue_after<J: DeclaredJob<Event: EventSet>>(
         &mut self,
         owner: impl Display,
         event: J::Event,
@@ -95,7 +95,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     pub(super) async fn enqueue_for(
         &mut self,
         scope: &Scope,
-        event: impl DomainEvent,
+        event: impl EventSet,
         wait: Duration,
     ) -> Result<Uuid, Error> {
         match wait.is_zero() {
@@ -125,7 +125,7 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// # Cancel safety
     /// After a cancelled call, roll the transaction back.
-    pub async fn enqueue_in<J: DeclaredJob<Event: DomainEvent>>(
+    pub async fn enqueue_in<J: DeclaredJob<Event: EventSet>>(
         &self,
         transaction: &mut DB::Connection,
         context: MessageContext,

@@ -6,7 +6,7 @@ use time::OffsetDateTime;
 
 use super::search::Found;
 use super::{JobHandle, JobId, JobState, JobStatus};
-use crate::domain::DomainEvent;
+use crate::domain::{EventSet, Message, MessageId, Metadata};
 use crate::handler::DeclaredJob;
 use crate::store::OwnedDetails;
 
@@ -42,13 +42,20 @@ pub struct JobInfo<J: DeclaredJob> {
     pub handle: JobHandle,
 }
 
-impl<J: DeclaredJob<Event: DomainEvent>> JobInfo<J> {
+impl<J: DeclaredJob<Event: EventSet>> JobInfo<J> {
     pub(super) fn new((job, details): (Found, OwnedDetails)) -> Self {
         let is_done = job.state == JobState::Done;
         let status = job.stored.into_status();
         let answer = details.answer.filter(|_| is_done);
         let progress = details.progress.filter(|_| !is_done);
-        let version = u32::try_from(details.schema_version).ok();
+        let message = Message {
+            metadata: Metadata {
+                event_type: job.handle.event.clone(),
+                schema_version: u32::try_from(details.schema_version).unwrap_or_default(),
+                ..Metadata::bare(MessageId::from_uuid(details.id))
+            },
+            payload: details.payload,
+        };
         Self {
             id: details.id.into(),
             state: job.state,
@@ -56,7 +63,7 @@ impl<J: DeclaredJob<Event: DomainEvent>> JobInfo<J> {
             enqueued_at: details.enqueued_at,
             progress: progress.and_then(|json| serde_json::from_str(&json).ok()),
             result: answer.and_then(|json| Some(J::CODEC.decode(Some(&json)).ok()?.0)),
-            event: version.and_then(|version| J::Event::decode(version, &details.payload).ok()),
+            event: J::Event::__open(&message).ok(),
             status,
             handle: job.handle,
         }

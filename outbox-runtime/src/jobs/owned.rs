@@ -9,7 +9,7 @@ use super::cancel::cancel_together;
 use super::enqueue::Scope;
 use super::search::{Found, Search, id_below, with_details};
 use super::{CancelOutcome, JobHandle, JobId, JobInfo, JobState};
-use crate::domain::{DomainEvent, MessageContext};
+use crate::domain::{EventSet, MessageContext};
 use crate::handler::DeclaredJob;
 use crate::service::store_write;
 use crate::store::{Backend, Error, Signal};
@@ -51,7 +51,7 @@ impl<DB: Backend> Outbox<DB> {
     }
 }
 
-impl<J: DeclaredJob<Event: DomainEvent>, DB: Backend> Jobs<'_, J, DB> {
+impl<J: DeclaredJob<Event: EventSet>, DB: Backend> Jobs<'_, J, DB> {
     /// Enqueues a job in a transaction of its own. [`Outbox::enqueue_in`] uses yours.
     ///
     /// # Errors

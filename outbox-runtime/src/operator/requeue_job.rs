@@ -3,11 +3,11 @@
 use super::dead_letters::ParkedFilter;
 use super::error::OperationError;
 use super::note::Note;
-use crate::domain::{DomainEvent, MessageId};
+use crate::domain::{EventSet, MessageId};
 use crate::jobs::{DeclaredJob, JobId, Jobs};
 use crate::store::Backend;
 
-impl<J: DeclaredJob<Event: DomainEvent>, DB: Backend> Jobs<'_, J, DB> {
+impl<J: DeclaredJob<Event: EventSet>, DB: Backend> Jobs<'_, J, DB> {
     /// Runs a failed job again, with its id, its progress and new attempts. The audit names the service as the operator.
     ///
     /// Returns `false` unless the owner has such a job, and it is a dead letter. After its `final_failure`, a job has ended

@@ -2,7 +2,7 @@ use std::fmt;
 use std::time::Duration;
 
 use super::definition::{RaisedBySaga, SagaState, Timeout};
-use crate::domain::{AnyEvent, DomainEvent, MessageId};
+use crate::domain::{AnyEvent, EventSet, MessageId};
 use crate::store::{EncodedEvent, Error, SagaRow, StoredTimeout, delay_millis};
 use crate::telemetry::spans::log_parent;
 
@@ -33,8 +33,8 @@ impl<S: SagaState> SagaContext<S> {
     /// Raises an event. The events of a saga are published in order, like those of an aggregate.
     ///
     /// An event whose business key exists is skipped, and the other events of the step are raised.
-    pub fn raise<E: DomainEvent + RaisedBySaga<S>>(&mut self, event: E) {
-        let event = self.encode(&event);
+    pub fn raise<E: EventSet + RaisedBySaga<S>>(&mut self, event: E) {
+        let event = self.encode(event.__inner());
         self.raised.extend(event);
     }
 
@@ -46,10 +46,10 @@ impl<S: SagaState> SagaContext<S> {
     /// The step fails if the business key of `request` exists, because `undo` would undo the other request.
     pub fn raise_with_undo<E, U>(&mut self, request: E, undo: U)
     where
-        E: DomainEvent + RaisedBySaga<S>,
-        U: DomainEvent + RaisedBySaga<S>,
+        E: EventSet + RaisedBySaga<S>,
+        U: EventSet + RaisedBySaga<S>,
     {
-        let request = self.encode(&request).map(|request| EncodedEvent {
+        let request = self.encode(request.__inner()).map(|request| EncodedEvent {
             has_undo: true,
             ..request
         });
@@ -59,8 +59,8 @@ impl<S: SagaState> SagaContext<S> {
 
     /// Stores a compensation that has no request, such as `OrderCancelled`. So it is also raised if an operator
     /// compensates the saga.
-    pub fn on_compensate<U: DomainEvent + RaisedBySaga<S>>(&mut self, undo: U) {
-        let undo = self.encode(&undo);
+    pub fn on_compensate<U: EventSet + RaisedBySaga<S>>(&mut self, undo: U) {
+        let undo = self.encode(undo.__inner());
         self.row.progress.undos.extend(undo);
     }
 

@@ -8,6 +8,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::context::SagaContext;
+use super::methods::EventMethods;
 use crate::domain::{CopyComparison, InvalidValue};
 use crate::handler::{EventRegistration, HandlerError, StateRequirement, States};
 use crate::store::trace::Trace;
@@ -27,9 +28,9 @@ pub trait SagaState: Serialize + DeserializeOwned + 'static {
     /// The oldest version that this type can decode.
     const OLDEST_VERSION: u32 = Self::VERSION;
 
-    /// The names of the events that it declares.
+    /// The names for each entry of `events(..)`.
     #[doc(hidden)]
-    const EVENTS: &'static [&'static str] = &[];
+    const EVENTS: &'static [&'static [&'static str]] = &[];
 
     /// Deserializes a supported version, and upcasts an older one.
     #[doc(hidden)]
@@ -72,40 +73,17 @@ pub trait Saga: SagaState {
     /// The methods of `REGISTRATION.timeouts`, in the same order.
     #[doc(hidden)]
     const TIMEOUTS: &'static [TimeoutMethod<Self>];
+
+    /// The methods for each type of event.
+    #[doc(hidden)]
+    const METHODS: &'static [EventMethods<Self>];
 }
 
 /// The result of a method, or the error that one of its `State`s is missing.
-type Called<T> = Result<T, HandlerError>;
+pub(super) type Called<T> = Result<T, HandlerError>;
 
 /// A method with `#[timeout]`.
 pub type TimeoutMethod<S> = fn(&mut S, &mut SagaContext<S>, &States) -> Called<Next>;
-
-/// A method with `#[after_end]`.
-pub type AfterEndMethod<S, E> = fn(&mut S, &E, &mut SagaContext<S>, &States) -> Called<()>;
-
-/// A saga that receives the event `E`.
-#[diagnostic::on_unimplemented(
-    message = "the saga `{Self}` has no method for the event `{E}`",
-    note = "add a method that takes `&{E}`"
-)]
-pub trait On<E>: Saga {
-    /// The method before the end; `None` if the event only has one with `#[after_end]`.
-    const METHOD: Option<Method<Self, E>>;
-
-    /// The method after the end.
-    const AFTER_END: Option<AfterEndMethod<Self, E>>;
-
-    /// The id of the saga that the event belongs to.
-    fn correlate(event: &E) -> Self::Id;
-}
-
-/// The method of a saga for an event.
-pub enum Method<S: SagaState, E> {
-    /// It starts the saga.
-    Start(fn(&E, &mut SagaContext<S>, &States) -> Called<S>),
-    /// It continues a running saga.
-    Step(fn(&mut S, &E, &mut SagaContext<S>, &States) -> Called<Next>),
-}
 
 /// A saga that can raise the event `E`.
 #[diagnostic::on_unimplemented(
@@ -178,14 +156,14 @@ pub struct SagaRegistration {
     pub trace: Trace,
     /// [`id_text`] for this saga.
     pub id_text: fn(&str) -> Result<String, InvalidValue>,
-    /// The names of the events that it declares.
-    pub events: &'static [&'static str],
+    /// The names for each entry of `events(..)`. An enum that wraps events stands for all of them.
+    pub events: &'static [&'static [&'static str]],
     /// The application states that its methods take.
     pub states: fn() -> Vec<StateRequirement>,
     /// The name of each timeout, and its former names.
     pub timeouts: &'static [(&'static str, &'static [&'static str])],
-    /// The names of the Rust types of requests and their compensations, as far as the macro recognises them. Empty with
-    /// `unordered`.
+    /// The names of the Rust types of requests and their compensations, as far as the macro recognises them. A
+    /// variant has the form `Enum::Variant`. Empty with `unordered`.
     pub undos: &'static [(&'static str, &'static str)],
     /// The source file.
     pub file: &'static str,
@@ -203,9 +181,14 @@ impl SagaRegistration {
         (self.versions.0..=self.versions.1).contains(&version)
     }
 
+    /// Whether it has an event in its `events(..)`.
+    pub(crate) fn declares(&self, name: &str) -> bool {
+        self.events.iter().any(|names| names.contains(&name))
+    }
+
     /// Whether the program has an event with this name. Events without `#[domain_event]` are not registered.
     pub(crate) fn knows_event(&self, name: &str) -> bool {
-        self.events.contains(&name) || EventRegistration::all().any(|event| event.name == name)
+        self.declares(name) || EventRegistration::all().any(|event| event.name == name)
     }
 
     /// The index and the current name of a stored timeout.

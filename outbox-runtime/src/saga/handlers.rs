@@ -15,11 +15,12 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 
-use super::definition::{Method, On, Saga, SagaRegistration};
+use super::definition::{Saga, SagaRegistration};
 use super::locked::{LockedSaga, lane_of};
 use super::messages::{DueTimeout, inbox_key};
+use super::methods::EventMethods;
 use super::step::{Step, on_event, on_timeout};
-use crate::domain::{DomainEvent, Envelope, MessageContext};
+use crate::domain::MessageContext;
 use crate::error::error_text::{self, Reason};
 use crate::handler::{HandlerCall, HandlerError, Refusal};
 use crate::service::AfterCommit;
@@ -34,9 +35,7 @@ const MAX_EARLY: Duration = Duration::from_hours(24);
 
 type Handling<'a> = BoxFuture<'a, Result<(), HandlerError>>;
 
-pub(crate) fn handle_event<S: On<E>, E: DomainEvent, DB: Backend>(
-    call: HandlerCall<'_, DB>,
-) -> Handling<'_> {
+pub(crate) fn handle_event<S: Saga, DB: Backend>(call: HandlerCall<'_, DB>) -> Handling<'_> {
     Box::pin(async move {
         let shown = call
             .unit_of_work
@@ -44,18 +43,16 @@ pub(crate) fn handle_event<S: On<E>, E: DomainEvent, DB: Backend>(
             .inner
             .test_time
             .shown(call.message);
-        let event = Envelope::<E>::open(shown.as_ref().unwrap_or(call.message))
-            .map_err(HandlerError::undecodable)?;
+        let message = shown.as_ref().unwrap_or(call.message);
+        let methods = EventMethods::<S>::of(message)?;
+        let id = (methods.correlate)(message)?.to_string();
         let id = match S::REGISTRATION.is_unique_across_tenants {
-            true => S::correlate(&event).to_string(),
-            false => call
-                .unit_of_work
-                .key_scope()
-                .apply(S::correlate(&event).to_string()),
+            true => id,
+            false => call.unit_of_work.key_scope().apply(id),
         };
-        let starts = matches!(S::METHOD, Some(Method::Start(_)));
+        let starts = methods.start.is_some();
         let states = call.states;
-        let step = |row| on_event::<S, E>(row, &event, states);
+        let step = |row| on_event(row, &methods, message, states);
         let handled = step_or_park(call, (const { &S::REGISTRATION }, &id), starts, &step);
         handled.await.map_err(HandlerError::transient)?
     })

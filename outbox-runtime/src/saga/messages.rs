@@ -2,8 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::definition::{On, read_state};
-use crate::domain::{DomainEvent, KeyScope, Message, MessageId};
+use super::definition::{Saga, read_state};
+use super::methods::EventMethods;
+use crate::domain::{KeyScope, Message, MessageId};
 use crate::handler::HandlerError;
 use crate::store::SagaRow;
 
@@ -40,12 +41,11 @@ pub(super) fn parked_key(saga_key: &str, message: &Message) -> String {
     key.unwrap_or_else(|| inbox_key(saga_key, message.metadata.message_id))
 }
 
-pub(crate) fn event_key<S: On<E>, E: DomainEvent>(
+pub(crate) fn event_key<S: Saga>(
     message: &Message,
     scope: &KeyScope,
 ) -> Result<String, HandlerError> {
-    let event = E::decode(message.metadata.schema_version, &message.payload);
-    let id = S::correlate(&event.map_err(HandlerError::undecodable)?);
+    let id = (EventMethods::<S>::of(message)?.correlate)(message)?;
     let id = format_args!("{}{id}", scope.as_str());
     let key = SagaRow::key_of(S::REGISTRATION.name, &id).map_err(HandlerError::permanent)?;
     Ok(inbox_key(&key, message.metadata.message_id))

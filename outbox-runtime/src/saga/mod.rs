@@ -3,6 +3,7 @@
 //! The methods of a saga use [`SagaContext`]. Operators use [`Sagas`].
 //
 // - `definition.rs` has the traits that the macro implements.
+// - `methods.rs` selects the methods for a message.
 // - `step.rs` calls a method and changes the saga's row in memory. It has no I/O, so `SagaTest` runs the same code.
 // - `handlers.rs` makes the methods handlers of the inbox. `locked.rs` has their statements, and `messages.rs`
 //   their inbox keys.
@@ -17,6 +18,7 @@ pub(crate) mod handlers;
 mod lane_order;
 pub(crate) mod locked;
 pub(crate) mod messages;
+pub(crate) mod methods;
 pub(crate) mod raised;
 pub(crate) mod startup;
 pub(crate) mod step;

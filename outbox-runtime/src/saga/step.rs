@@ -4,8 +4,9 @@ use std::borrow::Cow;
 use std::mem;
 
 use super::context::SagaContext;
-use super::definition::{Method, Next, On, Saga, read_state};
-use crate::domain::{CopyComparison, DomainEvent, Envelope, MessageId, Metadata};
+use super::definition::{Next, Saga, read_state};
+use super::methods::EventMethods;
+use crate::domain::{CopyComparison, Message, MessageId, Metadata};
 use crate::error::error_text::Reason;
 use crate::handler::{HandlerError, Refusal, States};
 use crate::store::commit::storable;
@@ -19,22 +20,23 @@ use crate::unit_of_work::scoped_sync;
 pub(crate) type Step = (SagaRow, Vec<EncodedEvent>);
 
 /// Calls the method for an event.
-pub(crate) fn on_event<S: On<E>, E: DomainEvent>(
+pub(crate) fn on_event<S: Saga>(
     row: SagaRow,
-    event: &Envelope<E>,
+    methods: &EventMethods<S>,
+    event: &Message,
     states: &States,
 ) -> Result<Step, HandlerError> {
     let status = row.status;
-    let name = E::NAME;
+    let name = &event.metadata.event_type;
     let can_start =
         status == SagaStatus::NotStarted || (status.has_ended() && S::REGISTRATION.is_restartable);
-    let (refusal, reason) = match (status, S::METHOD, S::AFTER_END) {
-        (_, Some(Method::Start(method)), _) if can_start => {
-            let mut context = start::<S>(row, S::correlate(event), &event.metadata)?;
+    let (refusal, reason) = match (status, methods.start, methods.step, methods.after_end) {
+        (_, Some(method), ..) if can_start => {
+            let mut context = start::<S>(row, (methods.correlate)(event)?, &event.metadata)?;
             let state = run(|| method(event, &mut context, states))?;
             return finish(&state, context, Next::Wait);
         }
-        (SagaStatus::Running, Some(Method::Step(method)), _) => {
+        (SagaStatus::Running, _, Some(method), _) => {
             let (mut state, mut context) = resume::<S>(row)?;
             let next = run(|| method(&mut state, event, &mut context, states))?;
             return finish(&state, context, next);
@@ -43,11 +45,11 @@ pub(crate) fn on_event<S: On<E>, E: DomainEvent>(
             Refusal::TooEarly,
             "has not started; the message continues after the start".to_owned(),
         ),
-        (SagaStatus::Running, Some(Method::Start(_)), _) => (
+        (SagaStatus::Running, Some(_), ..) => (
             Refusal::TooLate,
             "has already started; discard the message".to_owned(),
         ),
-        (SagaStatus::Running, None, _) => (
+        (SagaStatus::Running, ..) => (
             Refusal::TooLate,
             format!("is running, but handles {name} only after its end; requeue the message then"),
         ),
@@ -56,16 +58,16 @@ pub(crate) fn on_event<S: On<E>, E: DomainEvent>(
             run(|| method(&mut state, event, &mut context, states))?;
             return finish(&state, context, Next::Complete);
         }
-        (_, Some(Method::Start(_)), _) if event.metadata.schedule().is_some() => (
+        (_, Some(_), ..) if event.metadata.schedule().is_some() => (
             Refusal::TooLate,
             format!(
                 "has ended, so this tick of {name} can't start it; add `restartable = true` and requeue the message, or \
                  end the schedule"
             ),
         ),
-        (_, method, _) if S::REGISTRATION.ignores_after_end => {
+        (_, start, ..) if S::REGISTRATION.ignores_after_end => {
             resume::<S>(row.clone())?;
-            if matches!(method, Some(Method::Start(_))) && event.metadata.lacks_tick_day(&row.id) {
+            if start.is_some() && event.metadata.lacks_tick_day(&row.id) {
                 tracing::warn!(
                     parent: log_parent(),
                     saga = row.saga,

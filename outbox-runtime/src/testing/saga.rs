@@ -1,14 +1,14 @@
 use std::collections::HashSet;
 use std::marker::PhantomData;
-use std::sync::Arc;
 use std::time::Duration;
 use std::{fmt, mem};
 
 use super::events::{RaisedEvent, envelope, or_fail};
 use crate::clock::Clock;
-use crate::domain::{DomainEvent, MessageId};
+use crate::domain::{EventSet, Message, MessageId};
 use crate::handler::{HandlerError, Refusal, States};
-use crate::saga::definition::{On, Saga};
+use crate::saga::definition::Saga;
+use crate::saga::methods::EventMethods;
 use crate::saga::step::{Step, on_event, on_timeout};
 use crate::store::{SagaRow, SagaStatus, delay_millis};
 
@@ -63,8 +63,8 @@ const MAX_TIMEOUTS: usize = 100_000;
 /// ```
 ///
 /// # Panics
-/// The methods panic if a message would become a dead letter, or if an event has the id of another saga. The text has
-/// the order of arrival. They also panic if an [`app_state`](Self::app_state) is missing.
+/// The methods panic if a message would become a dead letter, or if an event has no method or the id of another saga.
+/// The text has the order of arrival. They also panic if an [`app_state`](Self::app_state) is missing.
 pub struct SagaTest<S> {
     run: Run,
     saga: PhantomData<fn(S)>,
@@ -75,7 +75,7 @@ struct Run {
     row: SagaRow,
     states: States,
     inbox: HashSet<MessageId>,
-    early: Vec<TestMessage>,
+    early: Vec<Message>,
     /// When the first early message arrived.
     early_since: i64,
     /// The event types and business keys of the raised events.
@@ -84,34 +84,35 @@ struct Run {
     order: Vec<String>,
 }
 
-#[derive(Clone)]
-struct TestMessage {
-    id: MessageId,
-    event_type: &'static str,
-    saga_id: String,
-    step: Arc<StepFn>,
-}
-
-type StepFn = dyn Fn(SagaRow, &States) -> Result<Step, HandlerError> + Send + Sync;
-
 /// An event or a time for [`SagaTest::in_any_order`], from [`arrives`] or [`passes`].
 pub struct Arrival<S>(Input, PhantomData<fn(S)>);
 
 enum Input {
-    Message(TestMessage),
+    Message(Box<Message>),
+    /// The name of an event in an enum, for which the saga has no method.
+    Unhandled(String),
     Time(Duration),
 }
 
 /// An event arrives. [`SagaTest`] has an example.
-pub fn arrives<S: On<E>, E: DomainEvent>(event: E) -> Arrival<S> {
+///
+/// # Panics
+/// If the event can't be serialized.
+pub fn arrives<S: Saga, E: EventSet>(event: E) -> Arrival<S> {
     let event = envelope(event);
-    let message = TestMessage {
-        id: event.metadata.message_id,
-        event_type: E::NAME,
-        saga_id: S::correlate(&event).to_string(),
-        step: Arc::new(move |row, states| on_event::<S, E>(row, &event, states)),
+    let message = Message {
+        payload: or_fail(event.__inner().encode()),
+        metadata: event.metadata,
     };
-    Arrival(Input::Message(message), PhantomData)
+    let name = &message.metadata.event_type;
+    let mut handled = S::METHODS.iter().flat_map(EventMethods::events);
+    let is_other_variant = handled.clone().all(|one| one.name != name)
+        && handled.any(|one| E::__NAMES.contains(&one.name));
+    let input = match is_other_variant {
+        true => Input::Unhandled(message.metadata.event_type),
+        false => Input::Message(Box::new(message)),
+    };
+    Arrival(input, PhantomData)
 }
 
 /// Time passes. [`SagaTest`] has an example.
@@ -138,11 +139,10 @@ impl<S: Saga> SagaTest<S> {
     }
 
     /// Delivers an event. Returns the events that the saga raises because of it.
+    ///
+    /// It also takes an enum that wraps events. As in a service, a variant without a method has no effect.
     #[track_caller]
-    pub fn deliver<E: DomainEvent>(&mut self, event: E) -> Vec<RaisedEvent>
-    where
-        S: On<E>,
-    {
+    pub fn deliver<E: EventSet>(&mut self, event: E) -> Vec<RaisedEvent> {
         self.receive(&arrives(event))
     }
 
@@ -152,10 +152,7 @@ impl<S: Saga> SagaTest<S> {
     /// Timeouts that become due in this time wait for it, as in a service within
     /// [`max_timeout_delay`](crate::inbox::ConsumerOptions::max_timeout_delay).
     #[track_caller]
-    pub fn deliver_delayed<E: DomainEvent>(&mut self, event: E, delay: Duration) -> Vec<RaisedEvent>
-    where
-        S: On<E>,
-    {
+    pub fn deliver_delayed<E: EventSet>(&mut self, event: E, delay: Duration) -> Vec<RaisedEvent> {
         self.run.order.push(format!("{delay:?} of backlog"));
         self.run.row.now = self.run.row.now.saturating_add(delay_millis(delay));
         self.deliver(event)
@@ -240,28 +237,30 @@ impl Run {
     fn receive<S: Saga>(&mut self, input: &Input) -> Result<(), HandlerError> {
         match input {
             Input::Time(time) => self.advance::<S>(*time),
+            Input::Unhandled(_) => self.advance::<S>(Duration::ZERO),
             Input::Message(message) => {
-                self.deliver(message)?;
-                self.deliver(message)?;
+                self.deliver::<S>(message)?;
+                self.deliver::<S>(message)?;
                 self.advance::<S>(Duration::ZERO)
             }
         }
     }
 
-    fn deliver(&mut self, message: &TestMessage) -> Result<(), HandlerError> {
+    fn deliver<S: Saga>(&mut self, message: &Message) -> Result<(), HandlerError> {
+        let other = &(EventMethods::<S>::of(message)?.correlate)(message)?.to_string();
         if self.inbox.is_empty() {
-            self.row.id.clone_from(&message.saga_id);
+            self.row.id.clone_from(other);
         }
-        let (id, other) = (&self.row.id, &message.saga_id);
+        let id = &self.row.id;
         if id != other {
             return Err(HandlerError::permanent(format!(
                 "this test runs the saga {id:?}, but the event belongs to {other:?}"
             )));
         }
-        if !self.inbox.insert(message.id) {
+        if !self.inbox.insert(message.metadata.message_id) {
             return Ok(());
         }
-        match (message.step)(self.row.clone(), &self.states) {
+        match self.step::<S>(message) {
             Err(error) if error.refusal() == Some(Refusal::TooEarly) => {
                 if self.early.is_empty() {
                     self.early_since = self.row.now;
@@ -271,11 +270,16 @@ impl Run {
             step => {
                 self.commit(step?);
                 for early in mem::take(&mut self.early) {
-                    self.commit((early.step)(self.row.clone(), &self.states)?);
+                    self.commit(self.step::<S>(&early)?);
                 }
             }
         }
         Ok(())
+    }
+
+    fn step<S: Saga>(&self, message: &Message) -> Result<Step, HandlerError> {
+        let methods = EventMethods::<S>::of(message)?;
+        on_event(self.row.clone(), &methods, message, &self.states)
     }
 
     fn advance<S: Saga>(&mut self, time: Duration) -> Result<(), HandlerError> {
@@ -342,7 +346,8 @@ impl<S> fmt::Debug for SagaTest<S> {
 impl<S> fmt::Debug for Arrival<S> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.0 {
-            Input::Message(message) => f.write_str(message.event_type),
+            Input::Message(message) => f.write_str(&message.metadata.event_type),
+            Input::Unhandled(name) => f.write_str(name),
             Input::Time(time) => write!(f, "{time:?} pass"),
         }
     }

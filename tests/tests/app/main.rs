@@ -11,6 +11,7 @@
 )]
 
 mod conflicts;
+mod enum_workflows;
 mod event_enums;
 mod life;
 mod refusals;

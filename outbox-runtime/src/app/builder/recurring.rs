@@ -5,7 +5,7 @@ use std::panic::Location;
 
 use super::{App, Setup};
 use crate::app::error::AppError;
-use crate::domain::DomainEvent;
+use crate::domain::EventSet;
 use crate::error::error_text;
 use crate::error::problem::Problem;
 use crate::handler::HandlerRegistration;
@@ -37,15 +37,10 @@ impl<DB: Backend> App<DB> {
     /// ```
     #[must_use]
     #[track_caller]
-    pub fn recurring(
-        mut self,
-        name: impl Into<String>,
-        cron: Cron,
-        event: impl DomainEvent,
-    ) -> Self {
+    pub fn recurring(mut self, name: impl Into<String>, cron: Cron, event: impl EventSet) -> Self {
         let name = name.into();
         let caller = Location::caller();
-        let declared = match self.outbox.encode_declared(&event, &cron) {
+        let declared = match self.outbox.encode_declared(event.__inner(), &cron) {
             _ if self
                 .setup
                 .declared

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::unreachable::TransparentEnum;
 use crate::broker::Routing;
 use crate::error::problem::Problem;
 use crate::handler::{EventRegistration, HandlerRegistration, RaisedEvents};
@@ -98,11 +99,14 @@ impl Compensation {
     }
 }
 
-/// The event in the saga's `events(..)` whose Rust type has this name; `None` if several have it.
-fn declared_event(saga: &SagaRegistration, type_name: &str) -> Option<&'static EventRegistration> {
-    let mut found = EventRegistration::all().filter(|event| {
-        saga.events.contains(&event.name) && event.rust_type.rsplit("::").next() == Some(type_name)
-    });
+/// The event in the saga's `events(..)` that a path names, as `Type` or `Enum::Variant`; `None` if it names several.
+fn declared_event(saga: &SagaRegistration, path: &str) -> Option<&'static EventRegistration> {
+    let is_named = |event: &EventRegistration| {
+        event.rust_type.rsplit("::").next() == path.split("::").next()
+            || TransparentEnum::events_in(path).any(|name| name == event.name)
+    };
+    let mut found =
+        EventRegistration::all().filter(|event| saga.declares(event.name) && is_named(event));
     let first = found.next()?;
     found.all(|other| other.name == first.name).then_some(first)
 }

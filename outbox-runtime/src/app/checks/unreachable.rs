@@ -14,9 +14,23 @@ pub struct EventsInVariants(pub &'static str, pub &'static [&'static str]);
 
 inventory::collect!(EventsInVariants);
 
-/// The events in the variants of an enum with `transparent`. `#[domain_event]` registers it.
+/// An enum with `transparent`. `#[domain_event]` registers it.
 #[derive(Debug)]
-pub struct TransparentEnum(pub &'static [&'static str]);
+pub struct TransparentEnum {
+    /// Each variant, as `Enum::Variant`.
+    pub variants: &'static [&'static str],
+    /// The name of the event in each variant.
+    pub events: &'static [&'static str],
+}
+
+impl TransparentEnum {
+    /// The events in the variants with this path. Enums in different modules can have the same name.
+    pub(super) fn events_in(path: &str) -> impl Iterator<Item = &'static str> {
+        let all = inventory::iter::<Self>.into_iter();
+        let pairs = all.flat_map(|one| one.variants.iter().zip(one.events));
+        pairs.filter_map(move |(&variant, &event)| (variant == path).then_some(event))
+    }
+}
 
 inventory::collect!(TransparentEnum);
 
@@ -51,13 +65,13 @@ fn is_raised_alone(name: &str, outer: &str) -> bool {
     let mut transparent = inventory::iter::<TransparentEnum>.into_iter();
     standalone.any(|one| one.0 == name)
         || is_declared(name)
-        || (transparent.any(|one| one.0.contains(&name)) && !is_declared(outer))
+        || (transparent.any(|one| one.events.contains(&name)) && !is_declared(outer))
 }
 
 /// Whether an aggregate or a saga has the event in its `events(..)`.
 fn is_declared(name: &str) -> bool {
     RaisedEvents::aggregates_of(name).next().is_some()
-        || SagaRegistration::all().any(|saga| saga.events.contains(&name))
+        || SagaRegistration::all().any(|saga| saga.declares(name))
 }
 
 /// It is a warning and not an error, because the events wait for a release that handles them.

@@ -32,8 +32,8 @@ inventory::collect!(DeclaredSaga);
 pub struct DeclaredCall {
     /// The call's name.
     pub name: &'static str,
-    /// The name of its event.
-    pub event_type: &'static str,
+    /// The name of its event, or those of the events in its enum.
+    pub events: &'static [&'static str],
     /// The path of the function.
     pub function: &'static str,
     /// The source file.
@@ -76,7 +76,9 @@ pub(in crate::app) fn check_calls(
         let mut own = handlers.registrations();
         is_selected(call.name)
             || own.any(|one| {
-                one.event_type == call.event_type && one.after.is_none() && one.saga_key().is_none()
+                call.events.contains(&one.event_type)
+                    && one.after.is_none()
+                    && one.saga_key().is_none()
             })
     };
     let all = inventory::iter::<DeclaredCall>.into_iter();

@@ -174,9 +174,11 @@ impl Handlers {
         self.all().map(|handler| handler.registration)
     }
 
-    /// The external calls of the handlers.
+    /// The external calls of the handlers, each once.
     pub(crate) fn calls(&self) -> impl Iterator<Item = &'static CallRegistration> {
-        self.registrations().filter_map(|handler| handler.after)
+        let mut seen = BTreeSet::new();
+        let all = self.registrations().filter_map(|handler| handler.after);
+        all.filter(move |call| seen.insert((call.name, call.function)))
     }
 
     /// The names of the sagas.
@@ -374,11 +376,12 @@ fn overlap(registration: &HandlerRegistration, other: &HandlerRegistration) -> O
 }
 
 /// Returns a problem if the calls of two handlers have one name, because one could get the answer to the other. Only
-/// handlers for different versions of an event can share it.
+/// handlers for different versions of an event can share it, and those for the variants of one function's enum.
 fn same_call_name(one: &HandlerRegistration, other: &HandlerRegistration) -> Option<Problem> {
     let (call, other_call) = one.after.zip(other.after)?;
     let is_other_version = one.consumer == other.consumer && one.event_type == other.event_type;
-    if call.name != other_call.name || is_other_version {
+    let is_other_variant = (one.consumer, one.function) == (other.consumer, other.function);
+    if call.name != other_call.name || is_other_version || is_other_variant {
         return None;
     }
     let problem = format!(

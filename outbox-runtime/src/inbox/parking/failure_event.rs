@@ -74,12 +74,10 @@ impl Parking {
         let id = dead.message.metadata.message_id;
         let mut written = None;
         if let Some(event) = handler.registration.failure_event() {
-            written = Some((
-                event.name(),
-                Box::pin(self.raise(&mut transaction, &dead, handler, event)).await?,
-            ));
+            let raised = Box::pin(self.raise(&mut transaction, &dead, handler, event)).await?;
+            written = Some(raised.map_err(|reason| (event.names().join(" or "), reason)));
         }
-        let raised = written.as_ref().filter(|(_, events)| events.is_ok());
+        let raised = written.as_ref().and_then(|result| result.as_ref().ok());
         let row = FailureRow {
             event_type: raised.map(|&(name, _)| name.to_owned()),
             is_final: raised.is_some(),
@@ -100,12 +98,12 @@ impl Parking {
         }
         transaction.commit().await?;
         match written {
-            Some((name, Ok(events))) => {
+            Some(Ok((name, events))) => {
                 context.service.signal(Signal::Events);
                 context.service.metrics().add(&EVENTS, &[], events);
                 self.count_final_failure(&dead, handler, name);
             }
-            Some((name, Err(reason))) => {
+            Some(Err((name, reason))) => {
                 let topic = format!(
                     "consumer {} has not raised its failure event {name}",
                     handler.name
@@ -135,14 +133,14 @@ impl Parking {
         context.health.log(Level::WARN, &topic, text);
     }
 
-    /// Writes the event, and the inbox row. Returns the number of new events.
+    /// Writes the event, and the inbox row. Returns the event's name, and the number of new events.
     async fn raise(
         &self,
         transaction: &mut WriteTransaction,
         dead: &DeadLetter<'_>,
         handler: Handler,
         event: &dyn FailureEvent,
-    ) -> Result<Result<u64, String>, Error> {
+    ) -> Result<Result<(&'static str, u64), String>, Error> {
         let (event, cause) = match self.build_event(dead, handler, event) {
             Ok(built) => built,
             Err(reason) => return Ok(Err(reason)),
@@ -169,7 +167,7 @@ impl Parking {
             let released = store.release_key(transaction.connection(), reservation.consumer, &key);
             released.await.map_err(Error::database(RECORDING))?;
         }
-        Ok(written)
+        Ok(written.map(|count| (event.event_type(), count)))
     }
 
     /// Returns the event and its context. The error says why it can't be built.

@@ -97,3 +97,46 @@ async fn a_handler_of_an_event_that_is_only_inside_of_an_enum_stops_the_app() {
 async fn an_event_that_is_also_raised_alone_or_handled_in_its_enum_is_valid() {
     assert_problems(&["task.alone", "task.both"], identity, &[]).await;
 }
+
+#[domain_event(version = 1, name = "room.wanted")]
+struct RoomWanted {}
+
+#[domain_event(version = 1, name = "room.released")]
+struct RoomReleased {}
+
+#[domain_event(transparent)]
+enum RoomRequest {
+    Take(RoomWanted),
+    Release(RoomReleased),
+}
+
+#[saga(id = i64, events(RoomRequest))]
+struct Stay {}
+
+#[saga(consumer = "room.stay", correlate = id)]
+impl Stay {
+    fn late(_: &Late, saga: &mut SagaContext<Self>) -> Self {
+        let undo: RoomRequest = RoomRequest::Release(RoomReleased {});
+        saga.raise_with_undo(RoomRequest::Take(RoomWanted {}), undo);
+        Self {}
+    }
+}
+
+#[external_call(name = "room.forgotten", on_unknown = repeat)]
+async fn forgotten(_: &RoomRequest) -> Result<(), CallError> {
+    Ok(())
+}
+
+handlers! {
+    take(RoomWanted, consumer = "room.take", key = "{message_id}");
+    release(RoomReleased, consumer = "room.release", key = "{message_id}");
+}
+
+#[tokio::test]
+async fn the_checks_of_compensations_and_calls_see_the_events_of_an_enum() {
+    let expected = [
+        "the different consumers `room.release` and `room.take`",
+        "enums::forgotten` is never made",
+    ];
+    assert_problems(&["room.release"], identity, &expected).await;
+}

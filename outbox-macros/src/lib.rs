@@ -441,7 +441,7 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 ///
 /// | key in `queue(..)` | meaning | default |
 /// |---|---|---|
-/// | `per = "{event.customer}"` | The queue key: a template with the placeholders of a handler's `key`, `tenant` or `none`. Keys take turns. | `tenant` |
+/// | `per = "{event.customer}"` | The queue key: a template with the placeholders of a handler's `key`, `tenant` or `none`. As in `unique`, a placeholder can call a method: `{event.customer()}`. Keys take turns. | `tenant` |
 /// | `each = 2` | Maximum number of running jobs of one key, in all instances together. Needs `per`. | no limit |
 /// | `total = 10` | Maximum number of running jobs, in all instances together. | no limit |
 /// | `priority = urgency` | A `fn(&Event) -> u8`. Within a key, the job with the highest number starts first. | the order of arrival |
@@ -542,8 +542,8 @@ pub fn job(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `#[after_end] fn(&mut self, &Event, &mut SagaContext<Self>)` | Handles an event that arrives after the end. |
 ///
 /// After the context, a method can take settings from `App::state`, such as `State(limits): State<Limits>`.
-/// An event has at most one method with `#[after_end]` and one without. `#[correlate(OrderId::from(event.reference))]`
-/// on one of them computes the id for both; `event` is a reference to the event. Helpers belong in another `impl`.
+/// An event, or a `transparent` enum of events, has at most one method of each kind. `#[correlate(OrderId::from(event.reference))]`
+/// on one of them computes the id for all; `event` is a reference to the event. Helpers belong in another `impl`.
 ///
 /// A timeout is stored under the name of its method. If you rename the method, write
 /// `#[timeout(renamed_from = "old_name")]`, or `renamed_from = ["first", "second"]` for several names.

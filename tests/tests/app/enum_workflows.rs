@@ -1,10 +1,11 @@
-//! Enums that wrap events, in sagas, external calls and jobs.
+//! Enums that wrap events, in sagas, external calls, jobs and schedules.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use outbox_runtime::jobs::{CancelOutcome, JobState};
 use outbox_runtime::prelude::*;
+use outbox_runtime::recurring::Cron;
 use outbox_runtime::saga::SagaStatus;
 use outbox_runtime::testing::{SagaTest, TestApp, event};
 use outbox_tests::bank::Account;
@@ -14,6 +15,7 @@ on_each_database!(
     a_saga_takes_and_raises_enums,
     one_call_sends_the_mail_of_three_events,
     a_job_of_an_enum_is_enqueued_listed_and_cancelled,
+    a_schedule_raises_the_wrapped_event,
 );
 
 macro_rules! events {
@@ -307,4 +309,30 @@ async fn a_job_of_an_enum_is_enqueued_listed_and_cancelled<DB: TestDatabase>(fix
     assert_eq!(bookings(&app), [refunded(4)]);
     let sql = "SELECT count(*) FROM inbox_failure WHERE event_type = 'Refunded'";
     assert_eq!(fixture.number(sql).await, 1);
+}
+
+#[domain_event(version = 1, key = "{policy}")]
+struct ReviewDue {
+    policy: i64,
+}
+
+#[domain_event(transparent)]
+enum Reminder {
+    Charged(Charged),
+    Review(ReviewDue),
+}
+
+async fn a_schedule_raises_the_wrapped_event<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let review = || Reminder::Review(ReviewDue { policy: 1 });
+    let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
+    let cron = Cron::new("0 0 * * *", "UTC").unwrap();
+    uow.raise_every(review(), cron).await.unwrap();
+    uow.commit().await.unwrap();
+    let sql = "SELECT count(*) FROM outbox_recurring WHERE name = 'ReviewDue/1' AND event_type = 'ReviewDue'";
+    assert_eq!(fixture.number(sql).await, 1);
+
+    let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
+    assert!(uow.cancel_recurring(&review()).await.unwrap());
+    uow.commit().await.unwrap();
+    assert_eq!(fixture.number(sql).await, 0);
 }

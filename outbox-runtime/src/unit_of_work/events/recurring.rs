@@ -1,4 +1,4 @@
-use crate::domain::{AnyEvent, DomainEvent, MessageContext};
+use crate::domain::{AnyEvent, EventSet, MessageContext};
 use crate::policy::cron::{Cron, Missed};
 use crate::store::{Backend, Error, RecurringEvent};
 use crate::unit_of_work::outbox::Outbox;
@@ -11,7 +11,7 @@ const CHANGING: &str = "changing a schedule";
 impl<DB: Backend> UnitOfWork<'_, DB> {
     /// Raises an event at each tick of `cron`, from the commit on. It needs the cargo feature `recurring`.
     ///
-    /// The event's type and [business key](DomainEvent::business_key) name the schedule, and an earlier one with that name
+    /// The event's type and [business key](crate::DomainEvent::business_key) name the schedule, and an earlier one with that name
     /// is replaced. A tick that is already due is still raised. The ticks have the headers of this unit of work.
     ///
     /// Like [`connection`](Self::connection), it opens the transaction and writes the staged changes.
@@ -34,14 +34,15 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///
     /// # Cancel safety
     /// See [`UnitOfWork`].
-    pub async fn raise_every<E: DomainEvent>(&mut self, event: E, cron: Cron) -> Result<(), Error> {
+    pub async fn raise_every<E: EventSet>(&mut self, event: E, cron: Cron) -> Result<(), Error> {
         self.step.begin()?;
-        let name = self.schedule_name(&event)?;
+        let name = self.schedule_name(event.__inner())?;
+        let event_type = event.__inner().event_type();
         let event = self
             .outbox
-            .encode_recurring(&mut self.stage, &event, &cron)?;
+            .encode_recurring(&mut self.stage, event.__inner(), &cron)?;
         self.has_scheduled = true;
-        self.step.tracker.changed(E::NAME);
+        self.step.tracker.changed(event_type);
         self.step.finish();
         self.begin_schedule_change().await?;
         let connection = self.access.outbox_writer(&self.outbox).await?;
@@ -70,9 +71,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///
     /// # Cancel safety
     /// See [`UnitOfWork`].
-    pub async fn cancel_recurring<E: DomainEvent>(&mut self, event: &E) -> Result<bool, Error> {
+    pub async fn cancel_recurring<E: EventSet>(&mut self, event: &E) -> Result<bool, Error> {
         self.step.begin()?;
-        let name = self.schedule_name(event)?;
+        let name = self.schedule_name(event.__inner())?;
         self.step.finish();
         self.begin_schedule_change().await?;
         let connection = self.access.outbox_writer(&self.outbox).await?;
@@ -84,7 +85,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             .await;
         let existed = existed.map_err(Error::database(CHANGING))?;
         if existed {
-            self.step.tracker.changed(E::NAME);
+            self.step.tracker.changed(event.__inner().event_type());
             self.step.tracker.flushed();
         }
         self.step.finish();
@@ -92,8 +93,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     }
 
     /// The name of a declared schedule has no slash.
-    fn schedule_name<E: DomainEvent>(&self, event: &E) -> Result<String, Error> {
-        let event_type = E::NAME;
+    fn schedule_name(&self, event: &dyn AnyEvent) -> Result<String, Error> {
+        let event_type = event.event_type();
         let key = event
             .business_key()?
             .ok_or(Error::NoBusinessKey { event_type })?;

@@ -14,5 +14,5 @@ pub use crate::typed_id;
 pub use crate::unit_of_work::{Outbox, UnitOfWork};
 pub use crate::{Error, Result};
 pub use outbox_macros::{
-    aggregate, domain_event, external_call, idempotent_handler, job, saga, value_object,
+    aggregate, domain_event, entity, external_call, idempotent_handler, job, saga, value_object,
 };

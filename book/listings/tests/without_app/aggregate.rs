@@ -32,8 +32,6 @@ pub struct QuantityChanged {
 }
 
 // ANCHOR: order
-use outbox_runtime::entity; // not in the prelude
-
 #[aggregate(table = "orders", events(OrderPlaced, ItemRemoved, QuantityChanged))]
 pub struct Order {
     #[aggregate(sequence = "order_ids")]

@@ -375,8 +375,8 @@ async fn accept_refund(
         return Err(HandlerError::permanent("the amount must be positive")); // not retried
     }
     let order_id = event.order_id;
-    let raised = uow.raise(RefundAccepted { order_id });
-    raised.map_err(HandlerError::transient) // retried
+    uow.raise(RefundAccepted { order_id })?;
+    Ok(())
 }
 // ANCHOR_END: permanent
 

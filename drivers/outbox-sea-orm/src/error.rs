@@ -1,6 +1,6 @@
 use std::fmt;
 
-use outbox_runtime::{Classify, FailureKind};
+use outbox_runtime::{Classify, FailureKind, HandlerError};
 use sea_orm::{DbErr, RuntimeErr};
 
 /// A result whose error is [`Error`] by default.
@@ -47,6 +47,15 @@ impl Classify for Error {
         match self {
             Self::SeaOrm(_) => FailureKind::Transient,
             Self::Runtime(error) => error.failure_kind(),
+        }
+    }
+}
+
+impl From<Error> for HandlerError {
+    fn from(error: Error) -> Self {
+        match error.failure_kind() {
+            FailureKind::Permanent => Self::permanent(error),
+            _ => Self::transient(error),
         }
     }
 }

@@ -50,7 +50,16 @@ pub fn failed<E: HandlerFailure>(kind: FailureKind, error: E) -> HandlerError {
     let source: Box<dyn Error + Send + Sync> = error.into();
     let own = source.downcast_ref::<HandlerError>();
     let delay = own.map_or(Duration::ZERO, |own| own.delay);
-    HandlerError::new(kind, delay, source)
+    HandlerError::new(kind, delay, unwrapped(source))
+}
+
+/// The error inside of a [`HandlerError`]. The runtime needs its type to find a failure of the database, and to remove
+/// values from its text.
+fn unwrapped(error: Box<dyn Error + Send + Sync>) -> Box<dyn Error + Send + Sync> {
+    match error.downcast::<HandlerError>() {
+        Ok(own) => own.into_source(),
+        Err(other) => other,
+    }
 }
 
 /// The kind and the delay of the outermost [`HandlerError`] or [`CallError`] in a chain of sources.
@@ -99,7 +108,7 @@ pub fn job_failed<E: HandlerFailure>(
     let (kind, delay) = asked.unwrap_or((kind, Duration::ZERO));
     let source = match source.downcast::<CallError>() {
         Ok(error) => (*error).into_source(),
-        Err(other) => other,
+        Err(other) => unwrapped(other),
     };
     HandlerError::new(kind, delay, source).into()
 }

@@ -2,7 +2,7 @@ use std::error::Error as StdError;
 use std::fmt;
 use std::time::Duration;
 
-use super::call_error::MAX_DELAY;
+use super::call_error::{CallError, MAX_DELAY};
 use crate::store::Error;
 
 type BoxError = Box<dyn StdError + Send + Sync>;
@@ -90,6 +90,10 @@ impl From<sqlx::Error> for Error {
 /// Use it if a handler has no error type of its own. A [job](macro@crate::job) can also return it inside of another error,
 /// such as that of `anyhow`.
 ///
+/// `?` converts the runtime's [`Error`] and a [`CallError`], and keeps their kind. It converts the errors
+/// of sqlx, serde_json, I/O and parsing to transient ones. For other errors, choose the kind with
+/// `.map_err(HandlerError::transient)` or [`permanent`](Self::permanent).
+///
 /// ```
 /// # use outbox_runtime::prelude::*;
 /// fn check_amount(cents: i64) -> Result<(), HandlerError> {
@@ -131,6 +135,11 @@ impl HandlerError {
             refusal: None,
             delay,
         }
+    }
+
+    /// The error that the handler returned.
+    pub(crate) fn into_source(self) -> BoxError {
+        self.source
     }
 
     /// Creates an error after which the message is retried.
@@ -178,6 +187,51 @@ impl HandlerError {
         &*self.source
     }
 }
+
+impl From<Error> for HandlerError {
+    fn from(error: Error) -> Self {
+        Self::new(error.failure_kind(), Duration::ZERO, error.into())
+    }
+}
+
+impl From<CallError> for HandlerError {
+    fn from(error: CallError) -> Self {
+        let (kind, delay) = error.verdict();
+        Self::new(kind, delay, error.into_source())
+    }
+}
+
+/// Keeps a boxed [`HandlerError`]. Each other error is transient.
+impl From<BoxError> for HandlerError {
+    fn from(error: BoxError) -> Self {
+        error.downcast().map_or_else(Self::transient, |own| *own)
+    }
+}
+
+/// One `From` for all errors would ignore their [`Classify`], and conflict with a user's `From`.
+macro_rules! transient {
+    ($($error:ty),*) => {$(
+        impl From<$error> for HandlerError {
+            fn from(error: $error) -> Self {
+                Self::transient(error)
+            }
+        }
+    )*};
+}
+
+transient!(
+    sqlx::Error,
+    serde_json::Error,
+    uuid::Error,
+    tokio::task::JoinError,
+    tokio::time::error::Elapsed,
+    std::io::Error,
+    std::num::ParseFloatError,
+    std::num::ParseIntError,
+    std::num::TryFromIntError,
+    std::str::Utf8Error,
+    std::string::FromUtf8Error
+);
 
 impl fmt::Display for HandlerError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -114,11 +114,6 @@ fn a_conversion_of_the_user_is_called() {
 
 #[tokio::test]
 async fn error_types_are_inferred() {
-    async fn from_the_only_conversion() -> Result<u8, HandlerError> {
-        let number = async { Ok(1) }.await?;
-        Ok(number + 1)
-    }
-
     async fn from_the_block() -> Result<u8> {
         let number = async { Ok::<_, Error>(1) }.await?;
         let numbers: Result<Vec<u8>, _> = [Ok(2), Err(Error::ReadOnly)].into_iter().collect();
@@ -132,7 +127,6 @@ async fn error_types_are_inferred() {
         Err(error)?
     }
 
-    assert_eq!(from_the_only_conversion().await.unwrap(), 2);
     assert!(matches!(from_the_block().await, Err(Error::ReadOnly)));
     assert!(matches!(
         from_a_bound(Error::ReadOnly),

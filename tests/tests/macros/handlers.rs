@@ -192,7 +192,7 @@ fn keys_are_filled_from_the_message() {
     assert_eq!(unreadable.failure_kind(), FailureKind::Permanent);
 }
 
-async fn call<DB: TestDatabase>(
+pub(crate) async fn call<DB: TestDatabase>(
     fixture: &Fixture<DB>,
     consumer: &str,
     message: &Message,

@@ -33,6 +33,21 @@ async fn only_a_sample_can_end_at_the_bound() {
     assert_eq!(bounded(1).sample(7).await.unwrap(), 1);
 }
 
+#[tokio::test]
+async fn a_scenario_can_return_the_error_of_anyhow() {
+    async fn named() -> anyhow::Result<TestApp<Sqlite>> {
+        Err(anyhow::anyhow!("no room").context("booking"))
+    }
+    fails_with(TestApp::explore(named), "without a fault: booking: no room").await;
+    fails_with(TestApp::explore(async || named().await), "booking: no room").await;
+    let checks = TestApp::explore(async || {
+        let app = TestApp::start(app(new_outbox::<Sqlite>().await, "receipt")).await?;
+        anyhow::ensure!(app.outbox().pool().is_closed(), "the pool is open");
+        Ok(app)
+    });
+    fails_with(checks, "without a fault: the pool is open").await;
+}
+
 /// The dead letter has the same cause as the log.
 #[tokio::test]
 async fn a_simulated_crash_is_not_reported_as_a_panic() {

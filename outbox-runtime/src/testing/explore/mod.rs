@@ -8,8 +8,10 @@
 //! | `outcome.rs`, `compare.rs` | read and compare the results |
 //! | `times.rs` | compares the times that don't depend on a clock |
 //! | `values.rs` | recognises times and UUIDs |
+//! | `error_type.rs` | selects the error type of a scenario that names none |
 
 mod compare;
+mod error_type;
 mod faults;
 mod outcome;
 mod remedy;
@@ -27,6 +29,7 @@ use std::sync::Arc;
 
 use futures_util::future::LocalBoxFuture;
 
+use self::error_type::DefaultsToBox;
 use self::outcome::Outcome;
 pub(super) use self::run::Run;
 use super::{TestApp, TestError};
@@ -48,7 +51,8 @@ pub struct Exploration<'a> {
 impl<DB: Backend> TestApp<DB> {
     /// Runs a scenario many times, each with one fault, and fails if a fault changes the result.
     ///
-    /// The scenario starts an app on an empty database, uses it, and returns it. These are the faults:
+    /// The scenario starts an app on an empty database, uses it, and returns it. Its error can be a `Box<dyn Error>`,
+    /// which is the default, or convert to one, such as `anyhow::Error`. These are the faults:
     ///
     /// - A consumer is held back while the others continue, also across calls of [`handle_all`](Self::handle_all). It
     ///   catches up before [`advance`](Self::advance) lets time pass. If the scenario needs a handler's result midway,
@@ -104,14 +108,17 @@ impl<DB: Backend> TestApp<DB> {
     /// [`TestError`] with the simplest fault that changes the result, or that makes the scenario fail or panic. Also if
     /// no handler runs, if there is nothing to compare, if equal runs have different results, if a run takes more than
     /// five minutes, or if there are more than [`max_faults`](Exploration::max_faults).
-    pub fn explore<'a>(
-        scenario: impl AsyncFn() -> Result<Self, Box<dyn Error>> + 'a,
+    pub fn explore<'a, E: Into<Box<dyn Error>>>(
+        scenario: impl AsyncFn() -> Result<Self, E> + DefaultsToBox<E> + 'a,
     ) -> Exploration<'a> {
         let scenario = Rc::new(scenario);
         Exploration {
             scenario: Box::new(move |run| {
                 let scenario = Rc::clone(&scenario);
-                Box::pin(async move { Ok(scenario().await?.finish(&run).await?) })
+                Box::pin(async move {
+                    let app = scenario().await.map_err(Into::into)?;
+                    Ok(app.finish(&run).await?)
+                })
             }),
             ignored: BTreeSet::new(),
             max_faults: DEFAULT_MAX_FAULTS,

@@ -311,17 +311,16 @@ fn reminder_failed(event: Envelope<ReminderDue>) -> ReminderFailed {
 
 #[ignore = "needs PostgreSQL"] // outside of the ANCHOR
 #[sqlx::test]
-async fn a_reminder_fails_after_five_attempts(pool: PgPool) -> anyhow::Result<()> {
+async fn a_reminder_fails_after_three_attempts(pool: PgPool) -> anyhow::Result<()> {
     let provider = FakeProvider::failing(u32::MAX);
-    let five = RetryPolicy::new().max_attempts(5);
-    let options = ConsumerOptions::default().retry_of("mail.reminder", five);
+    let three = RetryPolicy::new().max_attempts(3);
+    let options = ConsumerOptions::default().retry_of("mail.reminder", three);
     let app = TestApp::start(shop(pool, &provider).await?.consumer_options(options)).await?;
 
     app.deliver(&envelope(ReminderDue { order_id: 1 })).await?;
-    let _ = app.handle_all().await; // at least three attempts
-    app.handle_all().await?; // the remaining attempts, and the failure event
+    app.handle_all().await?; // three attempts, and the failure event
 
-    assert_eq!(provider.requests(), 5);
+    assert_eq!(provider.requests(), 3);
     assert_eq!(app.published::<ReminderFailed>()?.len(), 1);
     let dead_letters = app.outbox().dead_letters();
     assert_eq!(dead_letters.count(&ParkedFilter::new()).await?, 0);

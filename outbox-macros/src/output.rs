@@ -8,7 +8,7 @@ use syn::spanned::Spanned;
 use syn::{Ident, Type};
 
 use crate::diagnostics::Diagnostics;
-use crate::item::{error_span, expand_once, unraw, with_allowed_lints};
+use crate::item::{error_span, expand_once, unraw};
 use crate::runtime_path::RuntimePath;
 
 /// Runs `generate` for the attribute `name`, with the steps that all attributes share.
@@ -18,8 +18,7 @@ pub(crate) fn expand(
     item: proc_macro::TokenStream,
     generate: fn(TokenStream, TokenStream) -> TokenStream,
 ) -> proc_macro::TokenStream {
-    let expand = |item| expand_once(name, arguments.into(), item, generate);
-    with_allowed_lints(item.into(), expand).into()
+    expand_once(name, arguments.into(), item.into(), generate).into()
 }
 
 /// The item with its generated code, or, if it has errors, with the errors and stub implementations.

@@ -85,10 +85,9 @@ pub use self::decode::{RaisedBy, UpcastFrom, has_name, open, open_all, upcast};
 pub use self::failure::{
     HandlerFailure, KindKnown, KindOf, KindUnknown, WrapsError, WrapsNothing, failed, job_failed,
 };
-#[allow(deprecated)]
 pub use self::fields::{
-    Checked, ColumnField, DISCRIMINANTS, Field, Probe, ProbeDefaults, SERDE_RENAME, SQLX_RENAME,
-    STORABLE, is_children, is_json, problem, refuse, stored_on,
+    Checked, ColumnField, Field, Probe, ProbeDefaults, STORABLE, is_children, is_json, problem,
+    refuse, stored_on,
 };
 pub use self::key::{
     KeyField, KeyPart, KeyValue, MaybePart, PresentKeyValue, PresentPart, key_with_values,

@@ -3,7 +3,7 @@
 //! A checked field gets a type alias whose constant argument is the check. The other generated code uses the alias.
 
 use proc_macro2::{Group, Ident, TokenStream, TokenTree};
-use quote::{format_ident, quote, quote_spanned};
+use quote::{ToTokens, format_ident, quote, quote_spanned};
 use syn::Type;
 use syn::spanned::Spanned;
 
@@ -32,10 +32,10 @@ impl FieldChecks {
         columns: impl IntoIterator<Item = &'a Column>,
         runtime: &RuntimePath,
     ) -> Self {
-        let (mut items, mut refusals) = (TokenStream::new(), TokenStream::new());
+        let mut items = TokenStream::new();
         let (mut on_database, mut is_storable) = (TokenStream::new(), quote!(true));
         for column in columns {
-            items.extend(column.declare_alias(owner, runtime));
+            items.extend(column.declare_alias(owner, attribute, runtime));
             let alias = column.checked();
             if column.kind == ColumnKind::Embedded {
                 is_storable
@@ -45,31 +45,22 @@ impl FieldChecks {
                 is_storable.extend(quote!(&& #alias::is_stored_on::<__DB>()));
                 let span = error_span(column.field.span());
                 let runtime = runtime.at(span);
-                let message = format_ident!("IN_{}", attribute.to_uppercase(), span = span);
-                refusals
-                    .extend(quote_spanned!(span=> #runtime::refuse::<__Unit>(#alias::#message);));
                 let [sqlite, postgres, mysql] = ["SQLite", "PostgreSQL", "MySQL"]
                     .map(|database| column.problem_on(database, attribute));
                 on_database.extend(quote_spanned! {span=>
-                    #runtime::refuse::<()>(#alias::problem_on::<__DB>(#sqlite, #postgres, #mysql));
+                    #runtime::refuse(#alias::problem_on::<__DB>(#sqlite, #postgres, #mysql));
                 });
             }
         }
-        let refuse = (!refusals.is_empty()).then(|| {
-            // rustc reports one error for each instance, so the first function has one for all databases. Inlining
-            // would evaluate the constants in code that is never used.
+        let refuse = (!on_database.is_empty()).then(|| {
+            // rustc reports one error for each instance, so all methods share this function. Inlining would evaluate the
+            // constant in code that is never used.
             items.extend(quote! {
                 use #runtime::{Probe as __Probe, ProbeDefaults as _};
 
                 #[inline(never)]
-                fn __outbox_check_fields<__Unit>() {
-                    const { #refusals }
-                }
-
-                #[inline(never)]
                 fn __outbox_check_database<__DB: #runtime::Values>() {
                     const { #on_database }
-                    __outbox_check_fields::<()>();
                 }
             });
             quote!(__outbox_check_database::<__DB>();)
@@ -121,13 +112,13 @@ impl Column {
         }
     }
 
-    fn declare_alias(&self, owner: &Ident, runtime: &RuntimePath) -> TokenStream {
+    fn declare_alias(&self, owner: &Ident, attribute: &str, runtime: &RuntimePath) -> TokenStream {
         let ty = &self.ty;
         let span = error_span(ty.span());
         let runtime = &runtime.at(span);
         let check = match (self.kind, self.role) {
             (ColumnKind::Plain, _) if self.is_probed() => {
-                let probe = self.probe(runtime);
+                let probe = self.probe(attribute, runtime);
                 return declare(owner, &self.field, ty, quote!(#runtime::Field<{ #probe }>));
             }
             (ColumnKind::Plain, _) => return TokenStream::new(),
@@ -146,12 +137,12 @@ impl Column {
         declare_checked(owner, &self.field, ty, &check, runtime)
     }
 
-    /// The expression whose value is the databases that store the field, or its problem.
-    fn probe(&self, runtime: &RuntimePath) -> TokenStream {
+    /// The expression whose value is the databases that store the field. It does not compile if there are none.
+    fn probe(&self, attribute: &str, runtime: &RuntimePath) -> TokenStream {
         let ty = &self.ty;
         let problem = |name: &str| {
-            let name = format_ident!("{name}");
-            quote!(#runtime::problem::#name)
+            let (name, attribute) = (format_ident!("{name}"), format_ident!("{attribute}"));
+            quote!(#runtime::problem::#name.#attribute)
         };
         let (inner, cases, other): (_, &[_], _) = match (Shape::of(ty), self.role) {
             (Shape::Known(name), _) => (ty, &[], name),
@@ -160,10 +151,10 @@ impl Column {
                 value,
                 &[
                     ("IS_AGGREGATE", "AGGREGATE"),
-                    ("IS_VALUE_OBJECT", "COLLECTION"),
+                    ("IS_VALUE_OBJECT", "MAP"),
                     ("IS_CHILD", "CHILDREN"),
                 ],
-                "COLLECTION",
+                "MAP",
             ),
             (Shape::List(element), _) => (
                 element,
@@ -185,13 +176,32 @@ impl Column {
             let (property, problem) = (format_ident!("{property}"), problem(name));
             quote!(if <__Probe<#inner>>::#property { #problem } else)
         });
-        let other = problem(other);
+        let (other, probe) = (problem(other), quote!(__Probe));
+        quote_spanned! {error_span(ty.span())=>
+            #runtime::stored_on(
+                <#probe<#ty>>::ON_SQLITE,
+                <#probe<#ty>>::ON_POSTGRES,
+                <#probe<#ty>>::ON_MYSQL,
+                #(#cases)* { #other },
+            )
+        }
+    }
+
+    /// Declares `__OutboxInner` as the type inside of a newtype, through its check. So a field of that newtype has no
+    /// second error. rustdoc gets the type without its check.
+    pub(crate) fn declare_inner(&self, owner: &Ident, runtime: &RuntimePath) -> TokenStream {
+        let (ty, field) = (
+            replace_self(self.ty.to_token_stream(), owner),
+            self.checked(),
+        );
+        if !self.is_probed() {
+            return quote!(type __OutboxInner = #ty;);
+        }
         quote! {
-            if <__Probe<#ty>>::ON_SQLITE | <__Probe<#ty>>::ON_POSTGRES | <__Probe<#ty>>::ON_MYSQL {
-                #runtime::stored_on(<__Probe<#ty>>::ON_SQLITE, <__Probe<#ty>>::ON_POSTGRES, <__Probe<#ty>>::ON_MYSQL)
-            } else #(#cases)* {
-                #other
-            }
+            #[cfg(doc)]
+            type __OutboxInner = #ty;
+            #[cfg(not(doc))]
+            type __OutboxInner = <#ty as #runtime::Checked<{ #field::CHECK }>>::Type;
         }
     }
 }

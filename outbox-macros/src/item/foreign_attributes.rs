@@ -1,18 +1,15 @@
 //! Attributes on a stored field that have no effect on its column, such as `#[sqlx(..)]`.
 
-use proc_macro2::TokenStream;
-use quote::{format_ident, quote_spanned};
+use quote::format_ident;
 use syn::punctuated::Punctuated;
-use syn::spanned::Spanned;
 use syn::{
     Attribute, Expr, Field, Item, ItemStruct, Lit, Meta, MetaList, MetaNameValue, Path, Token,
     parse_quote,
 };
 
 use crate::diagnostics::Diagnostics;
-use crate::runtime_path::RuntimePath;
 
-use super::{error_span, lists, strip_fields, unraw};
+use super::{lists, strip_fields, unraw};
 
 /// The arguments of each attribute with this name.
 pub(crate) fn arguments_of(attributes: &[Attribute], name: &str) -> Vec<Meta> {
@@ -136,23 +133,25 @@ pub(super) fn is_known_derive(derive: &Path) -> bool {
     last.is_some_and(|last| KNOWN.split(' ').any(|name| last.ident == name))
 }
 
-/// A warning for each `#[sqlx(rename)]` that differs from the column. It is no error, because `FromRow` can need it.
-pub(crate) fn warn_of_renames(item: &Item, attribute: &str, runtime: &RuntimePath) -> TokenStream {
+/// Reports each `#[sqlx(rename)]` that differs from the column. `FromRow` can need it, so `column` allows it.
+pub(crate) fn check_renames(item: &Item, attribute: &str, diagnostics: &Diagnostics) {
     let Item::Struct(item) = item else {
-        return TokenStream::new();
+        return;
     };
-    let mut warnings = TokenStream::new();
     for field in &item.fields {
+        let Some(own) = field.ident.as_ref().map(unraw) else {
+            continue;
+        };
         for argument in arguments_of(&field.attrs, "sqlx") {
-            let differs = |name| Some(name) != field.ident.as_ref().map(unraw);
-            if renamed_to(&argument).is_some_and(differs)
+            if let Some(name) = renamed_to(&argument)
+                && name != own
                 && !names_its_column(&field.attrs, attribute)
             {
-                let span = error_span(argument.path().span());
-                let runtime = runtime.at(span);
-                warnings.extend(quote_spanned!(span=> const _: () = #runtime::SQLX_RENAME;));
+                let message = format!(
+                    "`#[sqlx(rename)]` does not rename the column of this field; write `#[{attribute}(column = \"{name}\")]`, or `column = \"{own}\"` if that is its name"
+                );
+                diagnostics.error(argument.path(), message);
             }
         }
     }
-    warnings
 }

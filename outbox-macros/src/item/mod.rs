@@ -16,7 +16,6 @@ mod field_check;
 mod foreign_attributes;
 pub(crate) mod function;
 mod id_source;
-mod lints;
 mod names;
 mod rename_all;
 mod repeated;
@@ -43,11 +42,10 @@ pub(crate) use editor::{for_editors, with_completion};
 pub(crate) use field::{AnnotatedField, COLUMN_KEYS, find_id, read_runtime};
 pub(crate) use field_check::{FieldChecks, alias, declare_checked};
 pub(crate) use foreign_attributes::{
-    arguments_of, names_its_column, renamed_to, validate_own, warn_of_renames,
+    arguments_of, check_renames, names_its_column, renamed_to, validate_own,
     without_field_attributes,
 };
 pub(crate) use id_source::IdSource;
-pub(crate) use lints::with_allowed_lints;
 pub(crate) use names::{
     check_consumer, check_identifier, check_name, check_qualified, name_hash, snake_case, unraw,
 };

@@ -1,4 +1,4 @@
-//! Builds a program with a field that a database does not store. The tests in `ui/` only check their programs.
+//! Builds a program with a field that only another database stores. The tests in `ui/` only check their programs.
 
 #![allow(clippy::expect_used)]
 
@@ -6,20 +6,9 @@ mod built;
 
 use built::{build, runtime};
 
-const AGGREGATE: &str = "#![allow(deprecated)]
-use outbox_runtime::prelude::*;
-
-#[aggregate]
-pub struct Order {
-    id: i64,
-    total: usize,
-    root: AggregateRoot,
-}
-";
-
 /// A test replaces the first use of one alias.
 const NESTED: &str = r#"
-use outbox_runtime::{__private::sqlx, entity, prelude::*};
+use outbox_runtime::{__private::sqlx, prelude::*};
 #[value_object] pub struct Note { value: IN_VALUE_OBJECT }
 #[entity] pub struct Line { id: i64, value: IN_ENTITY }
 #[aggregate] pub struct Order { id: i64, value: IN_AGGREGATE,
@@ -50,17 +39,8 @@ mod slow {
     use super::*;
 
     #[test]
-    fn only_code_that_stores_the_field_fails_to_build() {
+    fn only_code_for_a_database_without_the_type_fails_to_build() {
         let runtime = runtime();
-        let errors = |program| build(&runtime, program);
-        assert_eq!(errors(AGGREGATE), [""; 0]);
-
-        let program = format!("{AGGREGATE}{HANDLER}");
-        let errors = errors(&program);
-        assert_eq!(errors.len(), 1, "{errors:#?}");
-        assert!(errors[0].starts_with("program.rs:7:5: "), "{errors:?}");
-        assert!(errors[0].contains("use `i64` or `i32`"), "{errors:?}");
-
         for (ty, stores, refuses, remedy) in [
             ("u32", "Sqlite", "Postgres", "use `i64` or `i32`"),
             ("Vec<String>", "Postgres", "Sqlite", "(json)]` on it"),

@@ -1,7 +1,7 @@
 //! The checks of fields refuse no program that works.
 
+use outbox_runtime::Persist;
 use outbox_runtime::prelude::*;
-use outbox_runtime::{Persist, entity};
 use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -28,7 +28,7 @@ struct OnlyOnSqlite {
 }
 
 #[test]
-fn a_field_that_one_database_stores_has_no_warning() {
+fn a_field_that_one_database_stores_compiles() {
     assert_eq!(table_on::<Postgres, OnlyOnPostgres>(), "tagged");
     assert_eq!(table_on::<Sqlite, OnlyOnSqlite>(), "counted");
 }
@@ -59,47 +59,43 @@ struct Custom {
 }
 
 #[test]
-fn fields_with_custom_persistence_have_no_warning() {
+fn custom_persistence_allows_any_field() {
     let root = AggregateRoot::new();
     assert_eq!(Custom { id: 7, root }.id(), &7);
 }
 
-#[expect(deprecated, reason = "the warnings about the fields")]
-mod never_stored {
-    use super::{AggregateRoot, aggregate, entity, value_object};
-
-    #[value_object]
-    pub(super) struct Money {
-        pub(super) cents: u64,
+/// SeaORM's glob import has a module of this name.
+mod beside_a_module {
+    mod orm {
+        pub(super) mod entity {
+            pub(crate) type Id = i64;
+        }
     }
+
+    use self::orm::*;
+    use outbox_runtime::prelude::*;
 
     #[entity]
-    pub(super) struct Line {
-        id: usize,
+    #[derive(sqlx::FromRow)]
+    struct Line {
+        id: entity::Id,
+        #[sqlx(rename = "qty")]
+        #[entity(column = "quantity")]
+        quantity: i64,
     }
 
-    #[aggregate(table = "drafts")]
-    pub(super) struct Draft {
-        pub(super) id: u64,
-        pub(super) currency: &'static str,
-        #[aggregate(embed)]
-        pub(super) total: Money,
-        #[aggregate(children = "draft_lines", unordered)]
-        pub(super) lines: Vec<Line>,
-        pub(super) root: AggregateRoot,
+    #[aggregate(table = "carts")]
+    pub(super) struct Cart {
+        id: i64,
+        #[aggregate(children = "lines", unordered)]
+        lines: Vec<Line>,
+        root: AggregateRoot,
     }
 }
 
 #[test]
-fn an_aggregate_that_is_never_stored_can_have_any_fields() {
-    let draft = never_stored::Draft {
-        id: 7,
-        currency: "EUR",
-        total: never_stored::Money { cents: 1 },
-        lines: Vec::new(),
-        root: AggregateRoot::new(),
-    };
-    assert_eq!(draft.id(), &7);
+fn the_prelude_has_the_attribute_entity() {
+    assert_eq!(table_on::<Sqlite, beside_a_module::Cart>(), "carts");
 }
 
 #[aggregate]

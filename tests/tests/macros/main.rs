@@ -19,12 +19,11 @@ mod derives;
 mod event_enums;
 mod events;
 mod field_checks;
+mod handler_errors;
 mod handlers;
 mod hygiene;
 #[cfg(feature = "all-tests")]
 mod key_offsets;
-#[cfg(feature = "all-tests")]
-mod lints;
 mod storage;
 #[cfg(feature = "all-tests")]
 mod variant_attributes;

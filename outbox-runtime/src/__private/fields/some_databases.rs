@@ -6,8 +6,10 @@ use std::any::Any;
 
 use sqlx::error::BoxDynError;
 
-use super::{ColumnField, ColumnValue, Columns, Field, STORABLE, UNSTORABLE};
+use super::{ColumnField, ColumnValue, Columns, Field, STORABLE};
 use crate::store::{ColumnTypes, Output, Values};
+
+const UNSTORABLE: &str = "a field's type can't be stored in a column";
 
 /// The functions of a [`ColumnField`]. Unlike their arguments, they are `'static`, so they can be downcast.
 struct Codec<T, DB: Values> {
@@ -40,13 +42,6 @@ impl<T: 'static, DB: Values> Codec<T, DB> {
 
 macro_rules! only_on {
     ($code:ident: $($database:ty),+) => {
-        #[allow(missing_docs)]
-        impl Field<{ super::$code }> {
-            pub const IN_AGGREGATE: Option<&str> = None;
-            pub const IN_ENTITY: Option<&str> = None;
-            pub const IN_VALUE_OBJECT: Option<&str> = None;
-        }
-
         #[diagnostic::do_not_recommend]
         impl<DB: Values, T: 'static> ColumnField<DB, Field<{ super::$code }>> for T
         where

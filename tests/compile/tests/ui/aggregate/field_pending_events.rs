@@ -1,5 +1,3 @@
-#![deny(deprecated)] // the warning of `cargo check`; `cargo build` fails with the same text
-
 use outbox_runtime::prelude::*;
 
 pub enum OrderEvent {

@@ -1,5 +1,3 @@
-#![deny(deprecated)]
-
 use outbox_runtime::prelude::*;
 
 #[value_object]

@@ -1,4 +1,3 @@
-#![deny(deprecated)] // the warnings of `cargo check`; `cargo build` fails on the aggregate's field
 use outbox_runtime::prelude::*;
 
 #[value_object]

@@ -339,8 +339,7 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// The envelope, the unit of work and the result can be type aliases. The runtime commits after `Ok(())`.
 #[proc_macro_attribute]
 pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    let expand = |item| idempotent_handler::idempotent_handler(arguments.into(), item);
-    item::with_allowed_lints(item.into(), expand).into()
+    idempotent_handler::idempotent_handler(arguments.into(), item.into()).into()
 }
 
 /// Defines a call of another system, such as a payment provider, that must not happen twice.

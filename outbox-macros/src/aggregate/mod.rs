@@ -13,7 +13,7 @@ use quote::quote;
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
-use crate::item::{validate_own, warn_of_renames, without_field_attributes};
+use crate::item::{check_renames, validate_own, without_field_attributes};
 use crate::{fallback, output};
 
 use self::attr::AggregateAttribute;
@@ -30,12 +30,13 @@ pub(crate) fn aggregate(arguments: TokenStream, tokens: TokenStream) -> TokenStr
     });
     let mut repaired = item.clone();
     let derives = derives::check(&mut repaired, !attribute.custom);
-    let renames =
-        (!attribute.custom).then(|| warn_of_renames(&repaired, "aggregate", &attribute.runtime));
+    if !attribute.custom {
+        check_renames(&repaired, "aggregate", &diagnostics);
+    }
     let bare = crate::item::with_completion(&without_field_attributes(&repaired, "aggregate"));
     let error = diagnostics.first_error();
     output::assemble(
-        quote!(#bare #derives #renames),
+        quote!(#bare #derives),
         model,
         diagnostics,
         |aggregate| expand::expand(aggregate, &attribute.runtime),

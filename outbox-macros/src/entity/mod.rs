@@ -9,7 +9,7 @@ use proc_macro2::TokenStream;
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
-use crate::item::{validate_own, warn_of_renames, without_field_attributes};
+use crate::item::{check_renames, validate_own, without_field_attributes};
 use crate::{fallback, output};
 
 pub(crate) fn entity(arguments: TokenStream, tokens: TokenStream) -> TokenStream {
@@ -22,6 +22,7 @@ pub(crate) fn entity(arguments: TokenStream, tokens: TokenStream) -> TokenStream
     let model = validate_own(&mut item, "entity", &diagnostics, |item| {
         validate::validate(item, &diagnostics)
     });
+    check_renames(&item, "entity", &diagnostics);
     let bare = without_field_attributes(&item, "entity");
     let error = diagnostics.first_error();
     output::assemble(
@@ -35,7 +36,6 @@ pub(crate) fn entity(arguments: TokenStream, tokens: TokenStream) -> TokenStream
                 &entity.skipped,
                 &runtime,
             ));
-            code.extend(warn_of_renames(&item, "entity", &runtime));
             code
         },
         || fallback::entity(&item, error.as_ref(), &runtime),

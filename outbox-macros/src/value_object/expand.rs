@@ -171,7 +171,13 @@ fn struct_body(value_object: &ValueObject, runtime: &RuntimePath) -> Body {
         }
     } else if let [column] = columns.as_slice() {
         let (type_name, value) = (snake_case(&unraw(ident)), column.read_value(runtime));
-        body.items = one_column::newtype(ident, &column.ty, check.is_some(), runtime);
+        body.items = column.declare_inner(ident, runtime);
+        body.items.extend(one_column::newtype(
+            ident,
+            &quote!(__OutboxInner),
+            check.is_some(),
+            runtime,
+        ));
         body.add_names = quote!(names.add_own(role, #type_name););
         body.write = column.write_value(&quote!(&self.0), runtime);
         body.read = quote!(::core::result::Result::Ok(Self(#value)));

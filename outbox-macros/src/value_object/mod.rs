@@ -5,19 +5,19 @@ mod converted;
 mod enum_code;
 mod expand;
 mod json;
+mod labels;
 mod model;
 mod one_column;
 mod rule;
 mod validate;
 mod variants;
-mod warnings;
 mod wrapper;
 
 use proc_macro2::TokenStream;
 use syn::{DeriveInput, Item};
 
 use crate::diagnostics::Diagnostics;
-use crate::item::{EnumAttribute, validate_own, warn_of_renames, without_field_attributes};
+use crate::item::{EnumAttribute, check_renames, validate_own, without_field_attributes};
 use crate::{fallback, output};
 
 use self::attr::ValueObjectAttribute;
@@ -46,6 +46,10 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
     let mut bare = without_field_attributes(&item, "value_object");
     let serde = as_derive_input(&bare)
         .and_then(|input| Some((Serde::plan(&input, &attribute, &diagnostics)?, input)));
+    if model.is_some() {
+        check_renames(&item, "value_object", &diagnostics);
+        labels::check(&item, &attribute, &diagnostics);
+    }
     let error = diagnostics.first_error();
     if let Some((serde, input)) = serde.as_ref().filter(|_| error.is_none()) {
         bare = serde
@@ -60,11 +64,7 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
             let serde = serde.as_ref().map(|(serde, input)| {
                 json::implement(serde, input, value_object, &attribute.runtime)
             });
-            let mut code =
-                expand::expand(value_object, &serde.unwrap_or_default(), &attribute.runtime);
-            code.extend(warn_of_renames(&item, "value_object", &attribute.runtime));
-            code.extend(warnings::of_enum(&item, &attribute));
-            code
+            expand::expand(value_object, &serde.unwrap_or_default(), &attribute.runtime)
         },
         || {
             let mut stubs = fallback::value_object(&item, attribute.is_id, &attribute.runtime);

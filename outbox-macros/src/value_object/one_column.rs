@@ -2,7 +2,7 @@
 
 use proc_macro2::TokenStream;
 use quote::{quote, quote_spanned};
-use syn::{Ident, Type};
+use syn::Ident;
 
 use crate::item::{error_span, unraw};
 use crate::output::register;
@@ -12,7 +12,7 @@ use super::variants::Variant;
 
 pub(super) fn newtype(
     ident: &Ident,
-    inner: &Type,
+    inner: &TokenStream,
     has_check: bool,
     runtime: &RuntimePath,
 ) -> TokenStream {
@@ -31,7 +31,7 @@ pub(super) fn newtype(
     };
     implement(
         ident,
-        &quote!(#inner),
+        inner,
         &TokenStream::new(),
         &encoded,
         &decoded,

@@ -1,7 +1,7 @@
 //! Explains `?` on an error that does not convert.
 //!
-//! Each `From` here has a bound that never holds, so rustc shows the bound's label. A real conversion to `HandlerError`
-//! or `CallError` would break code that infers its error type from their only `From`.
+//! Each `From` here has a bound that never holds, so rustc shows the bound's label. A real conversion to `CallError`
+//! would hide the choice whether the request was sent.
 
 use crate::handler::{CallError, HandlerError};
 use crate::store::Error;

@@ -179,6 +179,10 @@ impl<DB: Values> ColumnTypes<DB> {
     }
 
     /// Records a field that has no column type.
+    #[cfg(any(
+        all(feature = "sqlx-sqlite", feature = "sqlx-postgres"),
+        feature = "sqlx-mysql"
+    ))]
     pub(crate) fn unstorable(&mut self) {
         self.has_unstorable = true;
     }

@@ -64,7 +64,7 @@ fn custom_persistence_allows_any_field() {
     assert_eq!(Custom { id: 7, root }.id(), &7);
 }
 
-/// SeaORM's glob import has a module of this name.
+/// The glob import of `sea_orm` has a module of this name.
 mod beside_a_module {
     mod orm {
         pub(super) mod entity {

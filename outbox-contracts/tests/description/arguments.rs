@@ -19,6 +19,7 @@ const DESCRIBED: &[(&str, &str, &str)] = &[
     ("aggregate", "generated", "order_generated"),
     ("aggregate", "id", "order_key"),
     ("aggregate", "json", "order_json"),
+    ("aggregate", "key_column", "stock_by_code"),
     ("aggregate", "order_by", "notes_sorted"),
     ("aggregate", "parent", "notes_parent"),
     ("aggregate", "position", "notes_position"),
@@ -138,6 +139,12 @@ const OTHERS: &[(&str, &str, &str)] = &[
         "saga",
         "unique_across_tenants without_tenant",
         "they have the rules of a handler",
+    ),
+    ("value_object", "check", "the user's function is unknown"),
+    (
+        "value_object",
+        "serde",
+        "the fields come from each `Deserialize`",
     ),
     (
         "value_object",

@@ -117,6 +117,7 @@ pub const DANGEROUS: &[(&str, &str, &str)] = &[
     ("notes", "notes_references", "from `id` to `cents`"),
     ("notes_position", "notes", "from `line` to none"),
     ("notes_position", "notes_from_one", "from `0` to `1`"),
+    ("stock", "stock_by_code", "`code` & from `sku` to `code`"),
     ("notes_sorted", "notes", "`order_by` changes"),
     ("shared", "shared_value", "to `kind = Public`"),
     ("shared", "shared_swapped", "discriminator & discriminator"),

@@ -360,6 +360,8 @@ releases! {
     notes_references { notes!(, references = "cents", unordered); }
     notes_position { notes!(, position = "line"); }
     notes_from_one { notes!(, position = "line", first_position = 1); }
+    stock { row!(#[aggregate(children = "stock", key_column = "sku", column = "count")] stock: std::collections::BTreeMap<String, i64>); }
+    stock_by_code { row!(#[aggregate(children = "stock", key_column = "code", column = "count")] stock: std::collections::BTreeMap<String, i64>); }
     notes_sorted { notes!(, order_by = "text"); }
     shared { shared!(public = "public", private = "private"); }
     shared_renamed { shared!(internal = "private", open = "public"); }

@@ -38,14 +38,19 @@ async fn a_scenario_can_return_the_error_of_anyhow() {
     async fn named() -> anyhow::Result<TestApp<Sqlite>> {
         Err(anyhow::anyhow!("no room").context("booking"))
     }
-    fails_with(TestApp::explore(named), "without a fault: booking: no room").await;
-    fails_with(TestApp::explore(async || named().await), "booking: no room").await;
+    let no_room = "the scenario fails without a fault: booking: no room";
+    fails_with(TestApp::explore(named), no_room).await;
+    fails_with(TestApp::explore(async || named().await), no_room).await;
     let checks = TestApp::explore(async || {
         let app = TestApp::start(app(new_outbox::<Sqlite>().await, "receipt")).await?;
         anyhow::ensure!(app.outbox().pool().is_closed(), "the pool is open");
         Ok(app)
     });
-    fails_with(checks, "without a fault: the pool is open").await;
+    fails_with(
+        checks,
+        "the scenario fails without a fault: the pool is open",
+    )
+    .await;
 }
 
 /// The dead letter has the same cause as the log.

@@ -2,10 +2,13 @@
 //!
 //! The closures are `FnOnce + Clone`, not `FnMut`. So an attempt can consume what it captures, and can't change it for
 //! the next one. The compiler prints the line of a missing bound, so the comment in that line is for users.
+//!
+//! `execute` returns a boxed future, because the compiler reports each mistake in the call of an `async fn` three times.
 
 mod error;
 mod signature;
 
+use futures_util::future::BoxFuture;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -52,20 +55,21 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// # Cancel safety
     /// A cancelled command has stored either everything or nothing.
-    pub async fn execute<A: Aggregate, R: CommandResult, F>(
-        &self,
+    pub fn execute<'a, A: Aggregate, R: CommandResult + 'a, F>(
+        &'a self,
         context: MessageContext,
-        id: impl CommandTarget<A>,
+        id: impl CommandTarget<'a, A>,
         change: F,
-    ) -> Result<R::Value, R::Error>
+    ) -> BoxFuture<'a, Result<R::Value, R::Error>>
     where
         DB: Stores<A>,
-        F: FnOnce(&mut A) -> R,
+        R::Value: Send,
+        F: FnOnce(&mut A) -> R + Send + 'a,
         F: Clone, // it runs again after a conflict: return results, don't assign them
     {
         let (id, seen) = id.parts();
-        let work = async |uow: &mut UnitOfWork<'_, DB>| uow.apply(id, &seen, change).await;
-        self.transact(context, work).await
+        let work = async move |uow: &mut UnitOfWork<'_, DB>| uow.apply(id, seen, change).await;
+        Box::pin(self.transact(context, work))
     }
 
     /// Like [`execute`](Self::execute), but a repeated request gets the value of the first one.
@@ -78,22 +82,22 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// # Cancel safety
     /// A cancelled command has stored either everything or nothing. Repeat the request to get its value.
-    pub async fn execute_once<A: Aggregate, R: CommandResult, F>(
-        &self,
+    pub fn execute_once<'a, A: Aggregate, R: CommandResult + 'a, F>(
+        &'a self,
         context: MessageContext,
-        request: &OnceRequest,
-        id: impl CommandTarget<A>,
+        request: &'a OnceRequest,
+        id: impl CommandTarget<'a, A>,
         change: F,
-    ) -> Result<R::Value, R::Error>
+    ) -> BoxFuture<'a, Result<R::Value, R::Error>>
     where
         DB: Stores<A>,
-        R::Value: Serialize + DeserializeOwned, // it is stored for a repeated request
-        F: FnOnce(&mut A) -> R,
+        R::Value: Serialize + DeserializeOwned + Send, // it is stored for a repeated request
+        F: FnOnce(&mut A) -> R + Send + 'a,
         F: Clone, // it runs again after a conflict: return results, don't assign them
     {
         let (id, seen) = id.parts();
-        let work = async |uow: &mut UnitOfWork<'_, DB>| uow.apply(id, &seen, change).await;
-        self.transact_once(context, request, work).await
+        let work = async move |uow: &mut UnitOfWork<'_, DB>| uow.apply(id, seen, change).await;
+        Box::pin(self.transact_once(context, request, work))
     }
 
     /// Runs an async closure with a unit of work, and commits if it returns `Ok`. Use it for new aggregates, several
@@ -191,7 +195,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     async fn apply<A: Aggregate, R: CommandResult>(
         &mut self,
         id: &A::Id,
-        seen: &IfMatch,
+        seen: IfMatch,
         change: impl FnOnce(&mut A) -> R,
     ) -> Result<R::Value, R::Error>
     where

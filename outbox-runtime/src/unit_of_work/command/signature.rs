@@ -1,5 +1,7 @@
 //! What `execute` accepts as an id, and as the result of its closure.
 
+use std::borrow::Borrow;
+
 use super::error::CommandError;
 use crate::domain::Aggregate;
 use crate::store::Error;
@@ -7,34 +9,27 @@ use crate::unit_of_work::IfMatch;
 
 /// `&id`, or `(&id, seen)` with the version that a client has seen.
 #[diagnostic::on_unimplemented(
-    message = "`{Self}` is not a reference to the id of `{A}`",
+    message = "`{Self}` is not a reference to the aggregate's id",
     label = "pass `&id`, with the type of the aggregate's id",
     note = "to demand a version, pass `(&id, seen)` with an `i64`, an `IfMatch` or an `Option<IfMatch>`"
 )]
-pub trait CommandTarget<A: Aggregate> {
+pub trait CommandTarget<'a, A: Aggregate> {
     /// The id, and the versions that are accepted.
-    fn parts<'a>(self) -> (&'a A::Id, IfMatch)
-    where
-        Self: 'a;
+    fn parts(self) -> (&'a A::Id, IfMatch);
 }
 
+// With `&A::Id`, the compiler would report a type mismatch instead of the message above.
 #[diagnostic::do_not_recommend]
-impl<A: Aggregate> CommandTarget<A> for &A::Id {
-    fn parts<'a>(self) -> (&'a A::Id, IfMatch)
-    where
-        Self: 'a,
-    {
-        (self, None.into())
+impl<'a, A: Aggregate, I: Borrow<A::Id>> CommandTarget<'a, A> for &'a I {
+    fn parts(self) -> (&'a A::Id, IfMatch) {
+        (I::borrow(self), None.into())
     }
 }
 
 #[diagnostic::do_not_recommend]
-impl<A: Aggregate, V: Into<IfMatch>> CommandTarget<A> for (&A::Id, V) {
-    fn parts<'a>(self) -> (&'a A::Id, IfMatch)
-    where
-        Self: 'a,
-    {
-        (self.0, self.1.into())
+impl<'a, A: Aggregate, I: Borrow<A::Id>, V: Into<IfMatch>> CommandTarget<'a, A> for (&'a I, V) {
+    fn parts(self) -> (&'a A::Id, IfMatch) {
+        (I::borrow(self.0), self.1.into())
     }
 }
 

@@ -63,6 +63,7 @@ impl<S: Saga> EventMethods<S> {
     }
 
     /// The events of its type.
+    #[cfg(any(feature = "event-versions", feature = "testing"))]
     pub(crate) const fn events(&self) -> &'static [EventDecoder] {
         match self.wrapped {
             [] => std::slice::from_ref(self.first),

@@ -61,6 +61,7 @@ async fn one_of_two_services_that_start_together_is_refused<DB: NotesDb>(fixture
         let start = |name: &'static str| {
             let outbox = Outbox::builder(name, fixture.pool.clone())
                 .prefix(format!("r{round}_"))
+                .accept_change("second outbox") // each round has its own tables
                 .build()
                 .unwrap();
             async move {

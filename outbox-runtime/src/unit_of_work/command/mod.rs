@@ -9,11 +9,9 @@ mod error;
 mod signature;
 
 use futures_util::future::BoxFuture;
-use serde::Serialize;
-use serde::de::DeserializeOwned;
 
 pub use self::error::CommandError;
-use self::signature::{CommandResult, CommandTarget};
+use self::signature::{CommandResult, CommandTarget, StoredAnswer};
 use super::aggregates::if_match::IfMatch;
 use super::once::{Once, OnceRequest};
 use super::outbox::Outbox;
@@ -74,7 +72,7 @@ impl<DB: Backend> Outbox<DB> {
 
     /// Like [`execute`](Self::execute), but a repeated request gets the value of the first one.
     ///
-    /// The value is stored as the answer of [`begin_once`](Self::begin_once). After an error, nothing is stored, so a
+    /// The value needs serde's traits, and is stored as the answer of [`begin_once`](Self::begin_once). After an error, nothing is stored, so a
     /// repetition is executed.
     ///
     /// # Errors
@@ -91,7 +89,7 @@ impl<DB: Backend> Outbox<DB> {
     ) -> BoxFuture<'a, Result<R::Value, R::Error>>
     where
         DB: Stores<A>,
-        R::Value: Serialize + DeserializeOwned + Send, // it is stored for a repeated request
+        R::Value: StoredAnswer + Send,
         F: FnOnce(&mut A) -> R + Send + 'a,
         F: Clone, // it runs again after a conflict: return results, don't assign them
     {
@@ -160,7 +158,7 @@ impl<DB: Backend> Outbox<DB> {
         work: F,
     ) -> Result<T, E>
     where
-        T: Serialize + DeserializeOwned, // it is stored for a repeated request
+        T: StoredAnswer,
         E: From<Error>, // the commit can fail: add a variant with `#[from] outbox_runtime::Error`
         F: AsyncFnOnce(&mut UnitOfWork<'_, DB>) -> Result<T, E>,
         F: Clone, // it runs again after a conflict: create aggregates inside, and return results

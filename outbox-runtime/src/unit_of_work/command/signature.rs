@@ -2,6 +2,9 @@
 
 use std::borrow::Borrow;
 
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
 use super::error::CommandError;
 use crate::domain::Aggregate;
 use crate::store::Error;
@@ -37,8 +40,8 @@ impl<'a, A: Aggregate, I: Borrow<A::Id>, V: Into<IfMatch>> CommandTarget<'a, A> 
 #[diagnostic::on_unimplemented(
     message = "the closure of a command returns `{Self}`",
     label = "neither `()` nor a `Result`",
-    note = "end the closure with `;`, or return its value as `Ok::<_, Error>(value)`",
-    note = "the closure can't be `async`; `Outbox::transact` takes one that is"
+    note = "if the closure is `async`, call `transact` instead",
+    note = "otherwise, end it with `;`, or return its value as `Ok::<_, Error>(value)`"
 )]
 pub trait CommandResult {
     /// `()`, or the value in `Ok`.
@@ -67,3 +70,14 @@ impl<T, E> CommandResult for Result<T, E> {
         self.map_err(CommandError::Rejected)
     }
 }
+
+/// A value with serde's traits.
+#[diagnostic::on_unimplemented(
+    message = "`{Self}` can't be stored as the answer for a repeated request",
+    label = "the closure's value needs serde's traits",
+    note = "add `#[derive(serde::Serialize, serde::Deserialize)]` to the type, or return an owned value such as an id"
+)]
+pub trait StoredAnswer: Serialize + DeserializeOwned {}
+
+#[diagnostic::do_not_recommend]
+impl<T: Serialize + DeserializeOwned> StoredAnswer for T {}

@@ -65,6 +65,7 @@ fn custom_persistence_allows_any_field() {
 }
 
 /// The glob import of `sea_orm` has a module of this name.
+#[cfg(feature = "all-tests")]
 mod beside_a_module {
     mod orm {
         pub(super) mod entity {
@@ -94,6 +95,7 @@ mod beside_a_module {
 }
 
 #[test]
+#[cfg(feature = "all-tests")]
 fn the_prelude_has_the_attribute_entity() {
     assert_eq!(table_on::<Sqlite, beside_a_module::Cart>(), "carts");
 }

@@ -137,7 +137,8 @@ impl Column {
         declare_checked(owner, &self.field, ty, &check, runtime)
     }
 
-    /// The expression whose value is the databases that store the field. It does not compile if there are none.
+    /// Generates a constant expression that finds which enabled databases can store the field. If no database can, the
+    /// expression is a compile error with the remedy.
     fn probe(&self, attribute: &str, runtime: &RuntimePath) -> TokenStream {
         let ty = &self.ty;
         let problem = |name: &str| {

@@ -26,7 +26,11 @@ pub(super) fn add_to(body: &mut Body, ident: &Ident, check: &ExprPath, runtime: 
         }
     });
     let Body { write, read, .. } = body;
-    *write = quote!(#runtime::Rule::before_write(self)?; #write);
+    *write = quote! {
+        #runtime::Rule::before_write(self)?;
+        output.keep_times(<Self as #runtime::ValueObjectRow<__DB>>::COLUMN_COUNT);
+        #write
+    };
     *read = quote! {
         let __unchecked: ::core::result::Result<Self, #runtime::sqlx::Error> = { #read };
         #runtime::Rule::after_read(__unchecked?).map_err(|__error| columns.invalid(first, __error))

@@ -16,6 +16,8 @@ on_database_servers!(
     a_float_that_its_column_would_round_is_refused,
     #[ci(all)]
     a_time_is_cut_to_the_digits_of_its_column,
+    #[ci(all)]
+    a_time_that_a_rule_has_accepted_is_not_cut,
 );
 
 /// Asserts that the error names the field and its column.
@@ -230,6 +232,55 @@ async fn a_time_is_cut_to_the_digits_of_its_column<DB: TestDatabase + Stores<Per
         remove(&fixture, &mut permit).await.unwrap();
     }
     assert_eq!(count(&fixture, "scan").await, 0);
+}
+
+#[value_object(check = Self::check)]
+pub struct Stay {
+    since: NaiveDateTime,
+    until: NaiveDateTime,
+}
+
+impl Stay {
+    fn check(&self) -> Result<(), ()> {
+        (self.since < self.until).ok_or(())
+    }
+}
+
+#[aggregate]
+pub struct Visit {
+    id: i64,
+    #[aggregate(embed)]
+    stay: Stay,
+    noted: NaiveDateTime,
+    root: AggregateRoot,
+}
+
+async fn a_time_that_a_rule_has_accepted_is_not_cut<DB: TestDatabase + Stores<Visit>>(
+    fixture: Fixture<DB>,
+) {
+    let table = |time| {
+        format!(
+            "CREATE TABLE visit (id bigint PRIMARY KEY, stay_since {time}(6), stay_until {time}(0), noted {time}(0), version bigint)"
+        )
+    };
+    run_one_of(&fixture, &table("timestamp"), "", &table("datetime")).await;
+    let visit = |since, until| Visit {
+        id: 1,
+        stay: Stay { since, until },
+        noted: end_of(2030, 900_000_000),
+        root: AggregateRoot::new(),
+    };
+    let (earlier, later) = (end_of(2030, 100_000_001), end_of(2030, 900_000_000));
+    let refused = add(&fixture, &mut visit(earlier, later)).await;
+    assert_refused(refused, "until", "stay_until");
+
+    let mut stored = visit(earlier, end_of(2031, 0));
+    add(&fixture, &mut stored).await.unwrap();
+    stored.stay.until = later;
+    assert_refused(save(&fixture, &mut stored).await, "until", "stay_until");
+    let loaded: Visit = get(&fixture, &1).await.unwrap();
+    assert_eq!(loaded.stay.until, end_of(2031, 0));
+    assert_eq!(loaded.noted, end_of(2030, 0));
 }
 
 #[aggregate]

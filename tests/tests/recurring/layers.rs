@@ -4,6 +4,7 @@ use chrono::{DateTime, FixedOffset, NaiveDate, Utc};
 use outbox_runtime::prelude::*;
 use outbox_runtime::recurring::Cron;
 use outbox_runtime::testing::TestApp;
+use outbox_tests::bank::{Account, SCHEMA, id};
 use outbox_tests::{postgres, sqlite};
 use sqlx::Postgres;
 
@@ -87,6 +88,18 @@ async fn with_transaction(
     outbox.commit(transaction).await
 }
 
+#[idempotent_handler(consumer = "stamp.command", key = "{message_id}")]
+async fn with_command(
+    _: Envelope<StampWanted>,
+    _: &mut Uow<'_>,
+    State(outbox): State<Outbox<Postgres>>,
+) -> Result<()> {
+    let deposit = |account: &mut Account| account.deposit(1);
+    outbox
+        .execute(MessageContext::new(), &id("a"), deposit)
+        .await
+}
+
 #[idempotent_handler(consumer = "stamp.independent", key = "{message_id}")]
 async fn independent(
     _: Envelope<StampWanted>,
@@ -115,12 +128,17 @@ async fn in_own_transaction(
 async fn a_second_transaction_of_a_handler_may_only_read_unless_it_is_independent() {
     let fixture = postgres().await;
     fixture.run_sql("CREATE TABLE stamp (number bigint)").await;
+    fixture.run_sql(SCHEMA).await;
+    fixture
+        .run_sql("INSERT INTO account VALUES ('a', 0, 1)")
+        .await;
     let app = TestApp::start(app(&fixture.outbox, "stamp.").state(fixture.outbox.clone()))
         .await
         .unwrap();
     raise(&fixture.outbox, StampWanted {}).await;
     let text = app.handle_all().await.unwrap_err().to_string();
-    assert_eq!(text.matches("second transaction").count(), 2, "{text}");
+    assert_eq!(text.matches("second transaction").count(), 3, "{text}");
     assert_eq!(app.published::<Stamped>().unwrap().len(), 1);
     assert_eq!(fixture.number("SELECT count(*) FROM stamp").await, 1);
+    assert_eq!(fixture.number("SELECT cents FROM account").await, 0);
 }

@@ -239,3 +239,22 @@ async fn a_forgotten_add_commits_nothing<DB: BankDb>(fixture: Fixture<DB>) {
     ));
     assert_eq!(stored(&fixture).await, (0, 0));
 }
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn retry_repeats_a_transaction_whose_own_sql_has_a_serialization_failure() {
+    let fixture = outbox_tests::postgres().await;
+    let (outbox, calls) = (open(&fixture).await, AtomicUsize::new(0));
+    let fail = "DO 'BEGIN RAISE serialization_failure; END'";
+    let work = async |uow: &mut UnitOfWork<'_, sqlx::Postgres>| {
+        let balance = uow.update(&id("a"), add_cent).await??;
+        if calls.fetch_add(1, Ordering::Relaxed) == 0 {
+            sqlx::query(fail).execute(uow.connection().await?).await?;
+        }
+        Ok::<_, Error>(balance)
+    };
+    let balance = outbox.retry(|| outbox.transact(context(), work)).await;
+    assert_eq!(balance.unwrap(), 1);
+    assert_eq!(calls.into_inner(), 2);
+    assert_eq!(stored(&fixture).await, (1, 1));
+}

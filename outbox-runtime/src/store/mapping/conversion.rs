@@ -23,8 +23,13 @@ pub enum Conversion {
         /// The `D` of MySQL's `DOUBLE(M, D)`.
         places: Option<i64>,
     },
-    /// It keeps only multiples of this number of microseconds.
-    Time(u32),
+    /// It keeps fewer than six digits of a second.
+    Time {
+        /// It keeps only multiples of this number of microseconds.
+        unit: u32,
+        /// Whether another time is cut. Otherwise, it is refused.
+        may_cut: bool,
+    },
     /// It is an array whose elements are converted.
     Array(Box<Self>),
     /// It converts values to another storage class of SQLite.
@@ -58,7 +63,10 @@ impl Conversion {
             (Some("integer"), _) => Self::Integer,
             (Some("float"), _) => float(true),
             (Some("double"), Some(_)) => float(false),
-            (Some("time"), Some(digits @ 0..6)) => Self::Time((digits..6).map(|_| 10).product()),
+            (Some("time"), Some(digits @ 0..6)) => Self::Time {
+                unit: (digits..6).map(|_| 10).product(),
+                may_cut: true,
+            },
             (Some("number"), _) => Self::Affinity(Affinity::Number),
             (Some("real"), _) => Self::Affinity(Affinity::Real),
             (Some("text"), _) => Self::Affinity(Affinity::Text),
@@ -68,6 +76,18 @@ impl Conversion {
         Ok(Some((0..arrays).fold(element, array)))
     }
 
+    /// The same conversion, but it refuses a time that it would cut. `None` if it cuts nothing.
+    pub(super) fn without_cut(&self) -> Option<Self> {
+        match self {
+            Self::Time { unit, .. } => Some(Self::Time {
+                unit: *unit,
+                may_cut: false,
+            }),
+            Self::Array(element) => Some(Self::Array(Box::new(element.without_cut()?))),
+            _ => None,
+        }
+    }
+
     /// The decimal places to which the column rounds.
     pub fn places(&self) -> Option<i64> {
         match self {
@@ -75,7 +95,7 @@ impl Conversion {
             Self::Integer => Some(0),
             Self::Float { places, .. } => *places,
             Self::Array(element) => element.places(),
-            Self::Time(_) | Self::Affinity(_) => None,
+            Self::Time { .. } | Self::Affinity(_) => None,
         }
     }
 
@@ -109,6 +129,10 @@ impl Conversion {
     /// What the column would do, and the remedy.
     fn effect(&self) -> String {
         match (self, self.places()) {
+            (Self::Array(element), None) => element.effect(),
+            (Self::Time { .. }, _) => "cut it, which could break the `check` of its value object; cut it before \
+                                       you assign it, or give the column six digits of a second"
+                .to_owned(),
             (Self::Affinity(Affinity::Text), _) => {
                 "make the number a text; declare the column as INTEGER or REAL".to_owned()
             }

@@ -32,6 +32,8 @@ pub enum Output<'a, DB: Values> {
         json: &'a [StoredJson],
         /// The index of the next column.
         next: usize,
+        /// The index after the columns of the latest value object with `check`.
+        checked_until: usize,
     },
     /// Binds them to a query that compares them with their columns.
     Compared(&'a mut DB::Arguments),
@@ -58,6 +60,19 @@ impl<'a, DB: Values> Output<'a, DB> {
             rules,
             json,
             next: 0,
+            checked_until: 0,
+        }
+    }
+
+    /// Refuses a time that one of the next `count` columns would cut, because a rule has accepted only the whole time.
+    pub fn keep_times(&mut self, count: usize) {
+        if let Self::Selected {
+            next,
+            checked_until,
+            ..
+        } = self
+        {
+            *checked_until = (*next + count).max(*checked_until);
         }
     }
 
@@ -94,9 +109,11 @@ impl<'a, DB: Values> Output<'a, DB> {
         if let Self::Compared(arguments) = self {
             return DB::add_compared(arguments, value);
         }
+        let uncut = self.next_without_cut();
         match (self.next_argument(&T::type_info)?, rule) {
             (Some(arguments), Some(rule)) => {
-                DB::add_converted(arguments, value, ColumnType::of::<T>(), &rule.conversion)
+                let conversion = uncut.as_ref().unwrap_or(&rule.conversion);
+                DB::add_converted(arguments, value, ColumnType::of::<T>(), conversion)
                     .map_err(|error| rule.explain(error, field))
             }
             (Some(arguments), None) => DB::add(arguments, value),
@@ -114,6 +131,18 @@ impl<'a, DB: Values> Output<'a, DB> {
                 next,
                 ..
             } if columns.get(next) != Some(&false) => rules.get(next)?.as_ref(),
+            _ => None,
+        }
+    }
+
+    /// The conversion of the next column, if that would cut a time that must be kept.
+    fn next_without_cut(&self) -> Option<Conversion> {
+        match self {
+            Self::Selected {
+                next,
+                checked_until,
+                ..
+            } if next < checked_until => self.next_rule()?.conversion.without_cut(),
             _ => None,
         }
     }

@@ -10,10 +10,12 @@ use crate::store::mapping::conversion::Conversion;
 pub(super) fn fit(conversion: &Conversion, ty: &MySqlTypeInfo, encoded: &mut [u8]) -> Option<bool> {
     match (conversion, ty.name()) {
         // After the length and at least seven bytes, the microseconds are optional.
-        (Conversion::Time(unit), "DATETIME" | "TIMESTAMP" | "TIME") => {
+        (Conversion::Time { unit, may_cut }, "DATETIME" | "TIMESTAMP" | "TIME") => {
             let bytes = encoded.get_mut(8..)?.last_chunk_mut()?;
-            *bytes = (u32::from_le_bytes(*bytes) / unit * unit).to_le_bytes();
-            Some(true)
+            let micros = u32::from_le_bytes(*bytes);
+            let rest = micros % unit;
+            *bytes = (micros - rest).to_le_bytes();
+            Some(*may_cut || rest == 0)
         }
         (_, "DOUBLE") => {
             Some(conversion.keeps_float(f64::from_le_bytes(*encoded.first_chunk()?), false))

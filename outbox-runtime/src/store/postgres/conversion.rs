@@ -47,15 +47,16 @@ fn fit(conversion: &Conversion, type_name: &str, encoded: &mut [u8]) -> Option<b
             fit_elements(element, type_name.trim_end_matches("[]"), encoded)
         }
         // Timestamps, times of day and intervals begin with their microseconds.
-        (Conversion::Time(unit), _) => {
+        (Conversion::Time { unit, may_cut }, _) => {
             let bytes = encoded.first_chunk_mut()?;
             let micros = i64::from_be_bytes(*bytes);
             // The limits stand for infinity.
-            if micros != i64::MIN && micros != i64::MAX {
-                let rest = micros.rem_euclid(i64::from(*unit));
-                *bytes = micros.checked_sub(rest)?.to_be_bytes();
+            if micros == i64::MIN || micros == i64::MAX {
+                return Some(true);
             }
-            Some(true)
+            let rest = micros.rem_euclid(i64::from(*unit));
+            *bytes = micros.checked_sub(rest)?.to_be_bytes();
+            Some(*may_cut || rest == 0)
         }
         (_, "FLOAT8") => {
             Some(conversion.keeps_float(f64::from_be_bytes(*encoded.first_chunk()?), false))

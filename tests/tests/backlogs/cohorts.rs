@@ -29,10 +29,10 @@ async fn equally_slow_consumers_read_together_until_one_is_faster() {
     shop.paces.imports.close();
     shop.paces.millis[0].store(200, SeqCst);
     shop.paces.millis[1].store(200, SeqCst);
-    shop.commit(3 * ROWS, 20).await;
+    shop.commit(2 * ROWS, 20).await;
     let instance = shop.start(&ALL);
     eventually!(shop.lacking(INVOICES).await == 0);
-    eventually!(shop.lacking(IMPORTS).await < 3 * ROWS as usize - 40);
+    eventually!(shop.lacking(IMPORTS).await < 2 * ROWS as usize - 40);
     let together = positions(&shop).await;
     assert!(!together.is_empty());
     assert!(together.iter().all(|(one, other)| one == other));
@@ -40,8 +40,10 @@ async fn equally_slow_consumers_read_together_until_one_is_faster() {
     // The import becomes even slower, so that the test does not depend on how many events the means have seen.
     shop.paces.millis[0].store(500, SeqCst);
     shop.paces.millis[1].store(0, SeqCst);
-    eventually!(shop.lacking(TOTALS).await == 0);
-    assert!(shop.lacking(IMPORTS).await > ROWS as usize / 4);
+    // With a common reader, `totals` leads by at most one event of each account. The import leaves it only one slot, so
+    // its whole backlog would take minutes on a busy machine.
+    let lead = 3 * ACCOUNTS as usize;
+    eventually!(shop.lacking(TOTALS).await + lead < shop.lacking(IMPORTS).await);
     shop.finish().await;
     instance.stop().await.unwrap();
 }

@@ -49,7 +49,7 @@ impl Workspace {
         self.prepare(cargo())
     }
 
-    /// Sets up a command that builds the workspace without optimization.
+    /// Sets up a command that builds the workspace for tests.
     pub(crate) fn prepare(&self, mut command: Command) -> Command {
         if self.is_linted {
             // `cargo clippy` sets the same two variables.

@@ -26,7 +26,7 @@ use outbox_servers::{Kind, Setup};
 use outbox_test_support::SEED;
 
 use self::needs::Needs;
-use self::nextest::Nextest;
+use self::nextest::{ALL_PACKAGES, Nextest};
 pub(crate) use self::parts::Part;
 use self::parts::Selection;
 use super::{book, demo, outcome_of};
@@ -70,7 +70,8 @@ pub(super) fn steps(
     report: &mut Report,
 ) -> Result<()> {
     let (policy, everything) = (options.policy, options.filter.is_empty());
-    let (seed, nextest) = (seed(options.full)?, Nextest::all(workspace, options));
+    let seed = seed(options.full)?;
+    let nextest = Nextest::all(workspace, policy);
     let has_checks = everything && options.runs(Part::Ci);
     let selection = Selection {
         parts: options.parts(),
@@ -140,12 +141,11 @@ fn check_docs(
     seed: u64,
     report: &mut Report,
 ) -> Result<()> {
-    let packages = Nextest::all(workspace, options).packages;
     if !options.runs(Part::Brokers) {
         demo::steps(workspace, options.policy, &[Kind::Nats], seed, report)?;
     }
     report.step("documentation tests", || {
-        outcome_of(workspace.cargo().args(["test", "--doc"]).args(packages))
+        outcome_of(workspace.cargo().args(["test", "--doc"]).args(ALL_PACKAGES))
     })?;
     book::step(workspace, options.policy, report)
 }
@@ -173,7 +173,7 @@ fn build(workspace: &Workspace, options: &TestOptions, report: &mut Report) -> R
         cargo.args(["test", "--no-run"]);
         "build the tests"
     };
-    cargo.args(Nextest::all(workspace, options).packages);
+    cargo.args(ALL_PACKAGES);
     report.step(name, || {
         thread::scope(|scope| {
             scope.spawn(|| needs::install_ahead(workspace, options.policy));
@@ -200,7 +200,7 @@ fn run_tests(
     )?;
     needs.add_servers(&servers.running);
     report.step(&format!("tests, with {SEED}={seed}"), || {
-        let mut command = Nextest::all(workspace, options).command("run")?;
+        let mut command = Nextest::all(workspace, options.policy).command("run")?;
         servers.set_environment(&mut command);
         needs.apply(&mut command, tests);
         command.env(SEED, seed.to_string()).args(&options.filter);

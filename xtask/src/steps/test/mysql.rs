@@ -27,7 +27,7 @@ pub(super) fn steps(
 ) -> Result<()> {
     let policy = options.policy;
     let nextest = || {
-        let mut tests = Nextest::all(workspace, options).command("run")?;
+        let mut tests = Nextest::all(workspace, options.policy).command("run")?;
         tests.env(SEED, seed.to_string()).args(&options.filter);
         // The name can belong to a test of another part.
         let may_be_empty = selection.is_by_name && selection.parts.len() > 1;

@@ -7,12 +7,18 @@ use std::{env, thread};
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
-use crate::cli::{Policy, TestOptions};
+use crate::cli::Policy;
 use crate::install::CARGO_NEXTEST;
 use crate::process;
 use crate::report::Outcome;
 use crate::workspace::{Workspace, command};
 
+/// Cargo's arguments for the build of `--ci` and `--full`.
+pub(super) const ALL_PACKAGES: &[&str] = &[
+    "--workspace",
+    "--all-features",
+    "--config=.config/optimized.toml",
+];
 /// The variable with the number of tests that run in parallel.
 const THREADS: &str = "NEXTEST_TEST_THREADS";
 /// The exit code of nextest if it has selected no test.
@@ -39,20 +45,11 @@ pub(super) struct Test {
 
 impl<'a> Nextest<'a> {
     /// For the build of `--ci` and `--full`.
-    pub(super) fn all(workspace: &'a Workspace, options: &TestOptions) -> Self {
-        // A search by name runs few tests, which would not repay the longer build.
-        let packages: &[_] = match options.full && options.filter.is_empty() {
-            true => &[
-                "--workspace",
-                "--all-features",
-                "--config=.config/optimized.toml",
-            ],
-            false => &["--workspace", "--all-features"],
-        };
+    pub(super) fn all(workspace: &'a Workspace, policy: Policy) -> Self {
         Self {
             workspace,
-            policy: options.policy,
-            packages,
+            policy,
+            packages: ALL_PACKAGES,
             threads: threads(),
         }
     }

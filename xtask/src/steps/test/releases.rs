@@ -7,7 +7,7 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 use outbox_servers::{Kind, Setup};
 
-use super::nextest::{self, Nextest};
+use super::nextest::{self, ALL_PACKAGES, Nextest};
 use super::{drivers, needs};
 use crate::cli::Policy;
 use crate::process;
@@ -136,11 +136,10 @@ pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) 
     if servers.running.len() < kinds.len() {
         return Ok(());
     }
-    let packages = &["--workspace", "--all-features"];
     report.step("the command, for the tutorial", || {
         let mut cargo = workspace.cargo();
         cargo.args(["build", "--profile", "test", "--bin", "outbox"]);
-        outcome_of(cargo.args(packages))
+        outcome_of(cargo.args(ALL_PACKAGES))
     })?;
     for folder in [".", "examples/layered", "drivers"] {
         report.step(&format!("the tests of {COMMIT} in {folder}"), || {
@@ -155,7 +154,10 @@ pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) 
             let nextest = Nextest {
                 workspace: &own,
                 policy,
-                packages,
+                packages: match folder {
+                    "." => ALL_PACKAGES,
+                    _ => &["--workspace", "--all-features"],
+                },
                 threads: nextest::threads() / 2,
             };
             let mut tests = nextest.command("run")?;

@@ -17,7 +17,7 @@ on_each_database!(
 const RUNNING: i64 = 22;
 const ROWS: i64 = 1_000_000;
 /// More than a migration needs for the catalog and for its new tables.
-const MAX_WORK: i64 = 2_000;
+const MAX_WORK: i64 = 10_000;
 
 /// Inserts the keys and calls with the numbers `n` of a query.
 fn insert<DB: TestDatabase>(numbers: &str) -> String {

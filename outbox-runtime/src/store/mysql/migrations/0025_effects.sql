@@ -21,37 +21,37 @@
 SET @outbox_lock_wait = @@lock_wait_timeout, lock_wait_timeout = CAST(least(@@lock_wait_timeout, 5) AS UNSIGNED);
 
 -- MySQL has no IF NOT EXISTS for columns. If the table lacks the first one, the inner query reads the column of the outer
--- query, which is the statement that adds them.
+-- query, which is the statement that adds them. Without the `LIMIT`, MariaDB would read the whole table.
 SET @outbox_statement = (
-    SELECT coalesce((SELECT reason FROM (SELECT 1) AS one LEFT JOIN outbox_parked_message ON false), 'DO 0')
+    SELECT coalesce((SELECT reason FROM (SELECT 1) AS one LEFT JOIN (SELECT * FROM outbox_parked_message LIMIT 0) AS no_rows ON false), 'DO 0')
     FROM (SELECT 'ALTER TABLE {outbox_parked_message} ADD reason VARCHAR(32)' AS reason) AS missing
 );
 PREPARE add_columns FROM @outbox_statement;
 EXECUTE add_columns;
 
 SET @outbox_statement = (
-    SELECT coalesce((SELECT code FROM (SELECT 1) AS one LEFT JOIN outbox_parked_attempt ON false), 'DO 0')
+    SELECT coalesce((SELECT code FROM (SELECT 1) AS one LEFT JOIN (SELECT * FROM outbox_parked_attempt LIMIT 0) AS no_rows ON false), 'DO 0')
     FROM (SELECT 'ALTER TABLE {outbox_parked_attempt} ADD code VARCHAR(32), ADD replay_id VARCHAR(32)' AS code) AS missing
 );
 PREPARE add_columns FROM @outbox_statement;
 EXECUTE add_columns;
 
 SET @outbox_statement = (
-    SELECT coalesce((SELECT content FROM (SELECT 1) AS one LEFT JOIN inbox_message ON false), 'DO 0')
+    SELECT coalesce((SELECT content FROM (SELECT 1) AS one LEFT JOIN (SELECT * FROM inbox_message LIMIT 0) AS no_rows ON false), 'DO 0')
     FROM (SELECT 'ALTER TABLE {inbox_message} ADD content TEXT' AS content) AS missing
 );
 PREPARE add_columns FROM @outbox_statement;
 EXECUTE add_columns;
 
 SET @outbox_statement = (
-    SELECT coalesce((SELECT content FROM (SELECT 1) AS one LEFT JOIN inbox_call ON false), 'DO 0')
+    SELECT coalesce((SELECT content FROM (SELECT 1) AS one LEFT JOIN (SELECT * FROM inbox_call LIMIT 0) AS no_rows ON false), 'DO 0')
     FROM (SELECT 'ALTER TABLE {inbox_call} ADD content TEXT, ADD progress TEXT' AS content) AS missing
 );
 PREPARE add_columns FROM @outbox_statement;
 EXECUTE add_columns;
 
 SET @outbox_statement = (
-    SELECT coalesce((SELECT covered_id FROM (SELECT 1) AS one LEFT JOIN outbox_parked_lane ON false), 'DO 0')
+    SELECT coalesce((SELECT covered_id FROM (SELECT 1) AS one LEFT JOIN (SELECT * FROM outbox_parked_lane LIMIT 0) AS no_rows ON false), 'DO 0')
     FROM (
         SELECT concat(
             'ALTER TABLE {outbox_parked_lane} ADD queue_key VARCHAR(200) NOT NULL DEFAULT ''-'', ',
@@ -64,21 +64,21 @@ PREPARE add_columns FROM @outbox_statement;
 EXECUTE add_columns;
 
 SET @outbox_statement = (
-    SELECT coalesce((SELECT moved_at FROM (SELECT 1) AS one LEFT JOIN inbox_consumer ON false), 'DO 0')
+    SELECT coalesce((SELECT moved_at FROM (SELECT 1) AS one LEFT JOIN (SELECT * FROM inbox_consumer LIMIT 0) AS no_rows ON false), 'DO 0')
     FROM (SELECT 'ALTER TABLE {inbox_consumer} ADD moved_at DATETIME(6)' AS moved_at) AS missing
 );
 PREPARE add_columns FROM @outbox_statement;
 EXECUTE add_columns;
 
 SET @outbox_statement = (
-    SELECT coalesce((SELECT health_reasons FROM (SELECT 1) AS one LEFT JOIN outbox_lease ON false), 'DO 0')
+    SELECT coalesce((SELECT health_reasons FROM (SELECT 1) AS one LEFT JOIN (SELECT * FROM outbox_lease LIMIT 0) AS no_rows ON false), 'DO 0')
     FROM (SELECT 'ALTER TABLE {outbox_lease} ADD health_reasons MEDIUMTEXT' AS health_reasons) AS missing
 );
 PREPARE add_columns FROM @outbox_statement;
 EXECUTE add_columns;
 
 SET @outbox_statement = (
-    SELECT coalesce((SELECT declared_with FROM (SELECT 1) AS one LEFT JOIN outbox_recurring ON false), 'DO 0')
+    SELECT coalesce((SELECT declared_with FROM (SELECT 1) AS one LEFT JOIN (SELECT * FROM outbox_recurring LIMIT 0) AS no_rows ON false), 'DO 0')
     FROM (
         SELECT 'ALTER TABLE {outbox_recurring} ADD declared_with MEDIUMTEXT, ADD omitted_at DATETIME(6)' AS declared_with
     ) AS missing
@@ -87,7 +87,7 @@ PREPARE add_columns FROM @outbox_statement;
 EXECUTE add_columns;
 
 SET @outbox_statement = (
-    SELECT coalesce((SELECT aggregate_type FROM (SELECT 1) AS one LEFT JOIN outbox_operator_note ON false), 'DO 0')
+    SELECT coalesce((SELECT aggregate_type FROM (SELECT 1) AS one LEFT JOIN (SELECT * FROM outbox_operator_note LIMIT 0) AS no_rows ON false), 'DO 0')
     FROM (
         SELECT 'ALTER TABLE {outbox_operator_note} ADD aggregate_type LONGTEXT, ADD aggregate_id LONGTEXT' AS aggregate_type
     ) AS missing

@@ -52,12 +52,19 @@ mod slow {
                 .texts("SELECT current_database()::text")
                 .await
                 .remove(0);
+            let protect = |table| {
+                format!(
+                    "ALTER TABLE {table} ADD tenant text NOT NULL, ENABLE ROW LEVEL SECURITY;
+                     ALTER TABLE {table} ALTER tenant SET DEFAULT current_setting('app.tenant');
+                     CREATE POLICY own ON {table} USING (tenant = current_setting('app.tenant'));"
+                )
+            };
+            let policies =
+                ["bookings", "cards", "charges", "receipts", "receipt_lines"].map(protect);
             let sql = format!(
-                "{} CREATE ROLE {role} IN ROLE pg_read_all_data, pg_write_all_data;
-                 ALTER TABLE charges ADD tenant text NOT NULL, ENABLE ROW LEVEL SECURITY;
-                 ALTER TABLE charges ALTER tenant SET DEFAULT current_setting('app.tenant');
-                 CREATE POLICY own ON charges USING (tenant = current_setting('app.tenant'))",
-                tables(&fixture.outbox)
+                "{} CREATE ROLE {role} IN ROLE pg_read_all_data, pg_write_all_data; {}",
+                tables(&fixture.outbox),
+                policies.concat()
             );
             fixture.run_sql(&sql).await;
             let options = fixture

@@ -10,8 +10,6 @@ use crate::counted::Counted;
 on_each_database!(
     #[ci(all)]
     a_page_a_job_and_a_choice_read_no_more_rows_beside_2_000_jobs,
-    #[slow(mysql)]
-    a_page_a_job_and_a_choice_read_no_more_rows_beside_100_000_jobs,
 );
 
 const PLACES: &str =
@@ -189,10 +187,13 @@ async fn a_page_a_job_and_a_choice_read_no_more_rows_beside_2_000_jobs<DB: TestD
     assert_fixed_reads(fixture, 2_000, 3).await;
 }
 
-async fn a_page_a_job_and_a_choice_read_no_more_rows_beside_100_000_jobs<DB: TestDatabase>(
-    fixture: Fixture<DB>,
-) {
-    assert_fixed_reads(fixture, 100_000, 50).await;
+mod slow {
+    /// Parking so many jobs takes over ten minutes on MySQL.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_page_a_job_and_a_choice_read_no_more_rows_beside_100_000_jobs() {
+        super::assert_fixed_reads(outbox_tests::postgres().await, 100_000, 50).await;
+    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -155,7 +155,9 @@ pub(super) fn write_backlogs(consumers: &[ConsumerStatus], text: &mut Text) {
                 Vec::from_iter(counts).join("; ")
             ));
         }
-        // A queue includes the backlog.
+        if let Some(backlog) = consumer.backlog_beside_jobs() {
+            text.line(format!("{} is {backlog}.", consumer.name));
+        }
         if let Some(queue) = &consumer.job_queue {
             text.line(format!("{}: {queue}.", consumer.name));
             if let Some(keys) = &queue.busiest_keys {
@@ -170,8 +172,6 @@ pub(super) fn write_backlogs(consumers: &[ConsumerStatus], text: &mut Text) {
                     .to_owned(),
             });
             text.line("  If far fewer jobs run, the instances are busy with other work, and a higher value won't help.");
-        } else if let Some(backlog) = &consumer.backlog {
-            text.line(format!("{} is {backlog}.", consumer.name));
         }
     }
 }

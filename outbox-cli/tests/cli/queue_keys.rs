@@ -8,7 +8,6 @@ use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::inspect::ConsumerStatus;
 use outbox_runtime::jobs::JobCondition;
 use outbox_runtime::prelude::*;
-use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::command::{assert_fields, outbox};
@@ -87,8 +86,6 @@ async fn a_customer_behind_its_own_limit_pages_nobody_and_hides_no_other<DB: Tes
     raise(&fixture, "acme", 4, 4).await;
     fixture.wait_for(RUNNING, 1).await;
     age(&fixture, "acme", "7200").await;
-    // The reader stores its position a moment later.
-    eventually!(consumer(&fixture).await.job_queue.map(|it| it.waiting) == Some(3));
     let parts = [
         "keys.limited: its queue has 1 running and 3 waiting job(s)",
         "key acme: 1 running, 3 waiting, at its limit `each`",

@@ -140,10 +140,10 @@ fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Html; 7] {
         html! {
             @let delay = text::duration(status.delay);
             @if status.delay > MAX_AGE { (badge(Tone::Bad, &delay)) } @else { (delay) }
-            // A queue includes the backlog.
             @if let Some(queue) = &status.job_queue {
                 small { (count(queue.waiting)) " job(s) wait" @if queue.busiest_keys.is_none() { " for a slot" } }
-            } @else if let Some(backlog) = &status.backlog {
+            }
+            @if let Some(backlog) = status.backlog_beside_jobs() {
                 small { (backlog) }
             }
         },

@@ -105,6 +105,13 @@ impl ConsumerStatus {
     pub fn state(&self) -> Option<HandlerState> {
         self.handlers.iter().map(|handler| handler.state).max()
     }
+
+    /// Its backlog, unless the waiting jobs of its [`job_queue`](Self::job_queue) include it.
+    pub fn backlog_beside_jobs(&self) -> Option<&ConsumerBacklog> {
+        let queue = self.job_queue.as_ref();
+        let is_included = queue.is_some_and(|queue| queue.busiest_keys.is_none());
+        self.backlog.as_ref().filter(|_| !is_included)
+    }
 }
 
 impl HandlerState {

@@ -36,7 +36,8 @@ pub struct JobQueue {
     pub call: Option<String>,
     /// The number of running jobs in all instances.
     pub running: u64,
-    /// The number of waiting jobs: up to 10,000 parked ones, and those of the [backlog](super::ConsumerStatus::backlog).
+    /// The number of waiting jobs: up to 10,000 parked ones, and without a `queue` also those of the
+    /// [backlog](super::ConsumerStatus::backlog).
     pub waiting: u64,
     /// The estimated time until all of them have ended. `None` if no similar job has succeeded recently.
     pub catches_up_in: Option<Duration>,
@@ -170,8 +171,9 @@ impl Status {
             let queue = store.job_queue(connection, name, MAX_COUNT, longest, is_queue);
             let (call, requests, due, millis) = queue.await?;
             let running = requests.unsigned_abs().max(long.len() as u64);
+            // A queue parks each job before the position is stored, so its backlog would count many of them again.
+            let backlog = consumer.backlog.as_ref().filter(|_| !is_queue);
             // Without a sign that this consumer is the slow one, its events can wait behind the backlog of another.
-            let backlog = consumer.backlog.as_ref();
             let backlog = backlog.filter(|it| it.is_separated || due > 0 || !long.is_empty());
             let unhandled = due.unsigned_abs() + backlog.map_or(0, |it| it.events);
             // A message counts as due or unread until its handler commits.

@@ -139,7 +139,8 @@ impl Status {
         }
         if let Some(queue) = &consumer.job_queue {
             problem = format!("{problem}; {queue}");
-        } else if let Some(backlog) = &consumer.backlog {
+        }
+        if let Some(backlog) = consumer.backlog_beside_jobs() {
             problem = format!("{problem}; it is {backlog}");
         }
         Finding::critical("late_consumer", problem, remedy)

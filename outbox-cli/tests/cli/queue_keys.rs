@@ -124,6 +124,17 @@ async fn a_customer_behind_its_own_limit_pages_nobody_and_hides_no_other<DB: Tes
         .run_sql("DELETE FROM outbox_parked_lane WHERE lane LIKE 'old-%'")
         .await;
     assert!(consumer(&fixture).await.delay > 100 * MINUTE);
+
+    // During a burst, the stored position is behind jobs that are already parked.
+    let ahead = r#"{"epoch":100,"anchor":[0,0,null],"front":0,"behind":{"keys.limited":0}}"#;
+    let rewind =
+        format!("UPDATE outbox_subscription SET position = 0, epoch = 100, ahead = '{ahead}'");
+    fixture.run_sql(&rewind).await;
+    let status = consumer(&fixture).await;
+    assert_eq!(status.backlog.unwrap().events, 5);
+    assert_eq!(status.job_queue.unwrap().waiting, 5);
+    let parts = ["5 waiting job(s); it is about 5 events behind"];
+    outbox(url, "status --max-age 1m").await.check(2, &parts);
 }
 
 async fn a_queue_behind_its_rate_limit_pages_nobody<DB: TestDatabase>(fixture: Fixture<DB>) {

@@ -6,6 +6,7 @@ use serde::de::{self, Unexpected};
 use sqlx::error::BoxDynError;
 
 use crate::domain::InvalidValue;
+use crate::store::WAS_CHECKED;
 use crate::store::commit::storable::UnstorableValue;
 
 /// A value object with `check`.
@@ -21,6 +22,7 @@ pub trait Rule: Sized {
     /// # Errors
     /// [`UnstorableValue`] if a load would refuse it.
     fn before_write(&self) -> Result<(), BoxDynError> {
+        WAS_CHECKED.set(true);
         let error = || UnstorableValue::refused_by(Self::NAME, "its `check` refuses the value");
         self.holds().ok_or_else(|| error().into())
     }

@@ -123,7 +123,7 @@ pub(crate) use mapping::shape::{Lost, Shape};
 pub(crate) use mapping::{
     AggregateKind, AnyAggregate, BoxedAggregate, EntityWrites, Facts, IdQueries, IdRows,
     IdStatement, IdValue, JsonType, KeyComparisons, LoadedRows, MissedKey, Save, Scan, TableFacts,
-    add_column, create_statements, downcast, downcast_all, erase_ids, table_of, trace,
+    WAS_CHECKED, add_column, create_statements, downcast, downcast_all, erase_ids, table_of, trace,
 };
 pub use mapping::{
     AggregateRegistration, AggregateRows, AsRow, Child, ChildRow, ChildTable, Children, Collection,

@@ -246,11 +246,21 @@ impl Stay {
     }
 }
 
+#[value_object(check = Self::check)]
+pub struct Reminder(NaiveDateTime);
+
+impl Reminder {
+    fn check(&self) -> Result<(), ()> {
+        (self.0 > end_of(2030, 0)).ok_or(())
+    }
+}
+
 #[aggregate]
 pub struct Visit {
     id: i64,
     #[aggregate(embed)]
     stay: Stay,
+    reminder: Option<Reminder>,
     noted: NaiveDateTime,
     root: AggregateRoot,
 }
@@ -260,13 +270,14 @@ async fn a_time_that_a_rule_has_accepted_is_not_cut<DB: TestDatabase + Stores<Vi
 ) {
     let table = |time| {
         format!(
-            "CREATE TABLE visit (id bigint PRIMARY KEY, stay_since {time}(6), stay_until {time}(0), noted {time}(0), version bigint)"
+            "CREATE TABLE visit (id bigint PRIMARY KEY, stay_since {time}(6), stay_until {time}(0), reminder {time}(0), noted {time}(0), version bigint)"
         )
     };
     run_one_of(&fixture, &table("timestamp"), "", &table("datetime")).await;
     let visit = |since, until| Visit {
         id: 1,
         stay: Stay { since, until },
+        reminder: Some(Reminder(end_of(2031, 0))),
         noted: end_of(2030, 900_000_000),
         root: AggregateRoot::new(),
     };
@@ -278,9 +289,12 @@ async fn a_time_that_a_rule_has_accepted_is_not_cut<DB: TestDatabase + Stores<Vi
     add(&fixture, &mut stored).await.unwrap();
     stored.stay.until = later;
     assert_refused(save(&fixture, &mut stored).await, "until", "stay_until");
-    let loaded: Visit = get(&fixture, &1).await.unwrap();
+    let mut loaded: Visit = get(&fixture, &1).await.unwrap();
     assert_eq!(loaded.stay.until, end_of(2031, 0));
     assert_eq!(loaded.noted, end_of(2030, 0));
+
+    loaded.reminder = Some(Reminder(later));
+    assert_refused(save(&fixture, &mut loaded).await, "reminder", "reminder");
 }
 
 #[aggregate]

@@ -87,6 +87,7 @@ pub(crate) use moves::EntityWrites;
 pub use names::{ColumnNames, ColumnRole, Variants, renamed};
 pub use node::{AsRow, Element, Node, Nodes, add_nodes};
 pub use output::Output;
+pub(crate) use output::WAS_CHECKED;
 pub use problem::MappingProblem;
 pub use registration::{AggregateRegistration, CustomAggregate};
 pub(crate) use save::Save;

@@ -1,4 +1,5 @@
 use std::any::Any;
+use std::cell::Cell;
 
 use sqlx::error::BoxDynError;
 use sqlx::{Encode, Type};
@@ -13,6 +14,11 @@ use crate::store::{ColumnType, ColumnTypes, Values};
 const NULL: u32 = 1 << 31;
 /// This bit is set beside the length of a JSON text.
 const JSON: u32 = 1 << 30;
+
+thread_local! {
+    /// Set by each `check` before a write. sqlx's traits can't show a rule inside of an `Option`, an array or a newtype.
+    pub(crate) static WAS_CHECKED: Cell<bool> = const { Cell::new(false) };
+}
 
 /// Receives the values of columns, one after another.
 pub enum Output<'a, DB: Values> {
@@ -109,7 +115,7 @@ impl<'a, DB: Values> Output<'a, DB> {
         if let Self::Compared(arguments) = self {
             return DB::add_compared(arguments, value);
         }
-        let uncut = self.next_without_cut();
+        let uncut = self.next_without_cut(value);
         match (self.next_argument(&T::type_info)?, rule) {
             (Some(arguments), Some(rule)) => {
                 let conversion = uncut.as_ref().unwrap_or(&rule.conversion);
@@ -135,16 +141,15 @@ impl<'a, DB: Values> Output<'a, DB> {
         }
     }
 
-    /// The conversion of the next column, if that would cut a time that must be kept.
-    fn next_without_cut(&self) -> Option<Conversion> {
-        match self {
-            Self::Selected {
-                next,
-                checked_until,
-                ..
-            } if next < checked_until => self.next_rule()?.conversion.without_cut(),
-            _ => None,
+    /// The conversion of the next column, if that would cut a time that a rule has accepted.
+    fn next_without_cut(&self, value: &impl for<'q> Encode<'q, DB>) -> Option<Conversion> {
+        let uncut = self.next_rule()?.conversion.without_cut()?;
+        if matches!(self, Self::Selected { next, checked_until, .. } if next < checked_until) {
+            return Some(uncut);
         }
+        WAS_CHECKED.set(false);
+        let is_encoded = DB::encode(&mut Vec::new(), value).is_ok();
+        (is_encoded && WAS_CHECKED.get()).then_some(uncut)
     }
 
     /// Fails if the JSON for the next column is a number that SQLite would not keep as a text.

@@ -1,7 +1,11 @@
 -- $1 id of a call, $2 its number of claims. Returns the last turn of its messages: the message's id, and the time.
+-- With a join and no statistics, PostgreSQL would read all turns.
 
 -- on postgres, sqlite, mysql
-SELECT turn.parked_id, turn.turn_at
-FROM outbox_parked_message AS parked JOIN inbox_rate_turn AS turn ON turn.parked_id = parked.id
-WHERE parked.call_id = $1 AND parked.lane IS NOT NULL AND turn.attempts = $2
-ORDER BY turn.turn_at DESC LIMIT 1
+SELECT id, turn_at FROM (
+    SELECT parked.id, (
+        SELECT turn.turn_at FROM inbox_rate_turn AS turn WHERE turn.parked_id = parked.id AND turn.attempts = $2
+    ) AS turn_at
+    FROM outbox_parked_message AS parked WHERE parked.call_id = $1 AND parked.lane IS NOT NULL
+) AS own
+WHERE turn_at IS NOT NULL ORDER BY turn_at DESC LIMIT 1

@@ -63,7 +63,7 @@ pub(super) enum Slot {
         /// Whether the provider is slow (its last request took over 20 ms, with the default `concurrency`), or
         /// the message has already waited for a second.
         takes_long: bool,
-        /// Whether its wait can delay other handlers. `false` only if its consumer has its own reader and handles one event type.
+        /// Whether its wait can delay other handlers. `false` only if its reader of the outbox serves no other handler.
         delays_others: bool,
     },
     /// It has its answer from `admission/`.

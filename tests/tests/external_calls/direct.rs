@@ -7,6 +7,8 @@ use std::time::Duration;
 use outbox_runtime::app::RunningApp;
 use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::dead_letters::{Note, ParkedFilter};
+use outbox_runtime::fault::Timers;
+use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
 use outbox_test_support::{eventually, rng};
@@ -114,12 +116,21 @@ async fn start<DB: TestDatabase>(
     consumers: &'static [&str],
     post: &Arc<Post>,
 ) -> RunningApp {
+    start_with(fixture, consumers, post, consumer_options()).await
+}
+
+async fn start_with<DB: TestDatabase>(
+    fixture: &Fixture<DB>,
+    consumers: &'static [&str],
+    post: &Arc<Post>,
+    options: ConsumerOptions,
+) -> RunningApp {
     let app = App::new(fixture.outbox.clone())
         .without_table_check::<outbox_tests::bank::Account>()
         .select_consumers(|name| consumers.contains(&name))
         .broker(DatabaseBroker::new(&fixture.outbox))
         .relay_options(quick())
-        .consumer_options(consumer_options())
+        .consumer_options(options)
         .state(Arc::clone(post));
     let running = app.start().await.unwrap();
     running.started().await;
@@ -185,6 +196,25 @@ async fn a_backlog_has_at_most_concurrency_claims_and_shares_commits_with_answer
     assert_eq!((most, post.count()), (16, 200));
     let with_answers = "SELECT count(*) FROM claims WHERE made_in IN (SELECT xmin FROM inbox_call)";
     assert_ne!(fixture.number(with_answers).await, 0);
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn the_only_handler_parks_no_backlog_of_slow_requests_unless_they_hang() {
+    let (fixture, post) = (postgres().await, Arc::<Post>::default());
+    let mut timers = Timers::STOPPED;
+    timers.call_hold = Duration::from_secs(3_600);
+    let options = consumer_options().timers(timers);
+    let app = start_with(&fixture, &["post.mail"], &post, options).await;
+    commit(&fixture, (0..100).map(|number| (number, number, "s"))).await;
+    fixture.wait_for(HANDLED, 100).await;
+    assert_eq!(app.counts().consumers.parked, 0);
+    app.shutdown().await.unwrap();
+
+    let _gate = post.gate.write().await;
+    let _app = start(&fixture, &["post.mail"], &post).await;
+    commit(&fixture, (100..140).map(|number| (number, number, ""))).await;
+    fixture.wait_for(PARKED, 40).await;
 }
 
 #[tokio::test]

@@ -6,8 +6,8 @@
 
 use std::collections::BTreeMap;
 use std::pin::pin;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use futures_util::FutureExt;
@@ -27,6 +27,7 @@ use crate::inbox::admission::{Ticket, Work};
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
 use crate::inbox::plan::{CallStep, NO_SLOT, NOT_NEW, Slot, Way, plan};
+use crate::lock::lock;
 use crate::service::fault_point;
 use crate::store::{DueLane, Error, MessageToPark, ParkReason, ParkResult, TakenMessage};
 use crate::telemetry::metrics::CALL_MESSAGES;
@@ -78,6 +79,8 @@ impl HeldDelivery<'_> {
 pub(super) struct DirectLimits {
     /// By the name of the call.
     is_slow: BTreeMap<&'static str, AtomicBool>,
+    /// When a delivered message last got a slot.
+    admitted_at: Mutex<Instant>,
     /// Running requests leave half of the prefetch to other messages.
     room: Semaphore,
     /// How long a delivery waits for its request before it is parked. It also limits a wait for a slot that delays others.
@@ -92,6 +95,7 @@ impl DirectLimits {
             is_slow: calls
                 .map(|call| (call.name, AtomicBool::new(false)))
                 .collect(),
+            admitted_at: Mutex::new(Instant::now()),
             room: Semaphore::new((options.prefetch / 2).min(Semaphore::MAX_PERMITS)),
             hold: options.timers.call_hold,
         }
@@ -160,15 +164,12 @@ impl ExternalCalls {
         let start = Instant::now();
         let handler = delivered.handler;
         let consumer = delivered.handler.registration.consumer;
-        let behind = delivered.audience.as_deref().and_then(Audience::behind);
-        let delays_others = behind.is_none_or(|all| {
-            all.len() > 1 || self.context.consumers().event_types_of(consumer).len() > 1
-        });
         let is_slow =
             || (limits.is_slow.get(call.name)).is_some_and(|it| it.load(Ordering::Relaxed));
         let mut admit = pin!(admission.admit(consumer, Some(call.name), Work::Ordinary, None));
         let mut admitted = admit.as_mut().now_or_never();
         loop {
+            let delays_others = admitted.is_none() && self.delays_others(delivered);
             let room = admitted
                 .as_ref()
                 .and_then(|_| limits.room.try_acquire().ok());
@@ -188,14 +189,37 @@ impl ExternalCalls {
                 *asked = slot;
             }
             admitted = match plan(&facts) {
-                Way::DirectCall => return admitted.flatten().zip(room).ok_or(NOT_NEW),
+                Way::DirectCall => {
+                    *lock(&limits.admitted_at) = Instant::now();
+                    return admitted.flatten().zip(room).ok_or(NOT_NEW);
+                }
                 Way::WaitForSlot if delays_others => {
                     timeout(CHECK_INTERVAL, admit.as_mut()).await.ok()
                 }
-                Way::WaitForSlot => Some(admit.as_mut().await),
+                Way::WaitForSlot => {
+                    let interval = limits.hold.max(CHECK_INTERVAL);
+                    timeout(interval, admit.as_mut()).await.ok()
+                }
                 Way::ParkForCall { label, .. } => return Err(label),
                 _ => return Err(NOT_NEW),
             };
+        }
+    }
+
+    /// Whether the wait of a message for a slot can delay other work. It can't if its reader of the outbox serves only its
+    /// handler. But the only handler of a service has no backlog yet, so an idle instance could run what is stuck here.
+    fn delays_others(&self, delivered: &Delivered) -> bool {
+        let (known, consumer) = (
+            self.context.consumers(),
+            delivered.handler.registration.consumer,
+        );
+        match delivered.audience.as_deref().map(Audience::behind) {
+            Some(Some(all)) => all.len() > 1 || known.event_types_of(consumer).len() > 1,
+            Some(None) => {
+                let is_stuck = lock(&self.limits.admitted_at).elapsed() >= self.limits.hold;
+                known.all().nth(1).is_some() || is_stuck
+            }
+            None => true,
         }
     }
 

@@ -2,6 +2,8 @@
 #![cfg(all(feature = "sqlite", feature = "postgres"))]
 #![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing)]
 
+mod children;
+mod course;
 mod keys;
 mod locks;
 mod on_a_server;

@@ -15,8 +15,9 @@ async fn the_statements_of_a_group_do_not_depend_on_its_size() {
     let shop = Shop::start(&outbox.build().unwrap());
     shop.together(&for_carts(300, &[Count(1)])).await;
     // A claim, the limit for locks, a load, an update, the events and the commit. One statement writes at most 256 aggregates.
-    let cases: [(_, &[_], _); 4] = [
+    let cases: [(_, &[_], _); 5] = [
         (3, &[Count(1)], 6),
+        (200, &[AddLine], 7),
         (200, &[CountLocked], 8),
         (300, &[Count(1)], 7),
         (30, &[Count(1), Receipt, Schedule], 8),

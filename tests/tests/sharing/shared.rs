@@ -14,7 +14,7 @@ use crate::results::content;
 use crate::shop::Step::*;
 use crate::shop::{Shop, asked, create_tables, for_carts};
 
-const COMMITS: &str = "SELECT count(DISTINCT CAST(xmin AS text)) FROM inbox_message";
+pub const COMMITS: &str = "SELECT count(DISTINCT CAST(xmin AS text)) FROM inbox_message";
 const TOTAL: &str = "SELECT CAST(sum(total) AS bigint) FROM cart";
 
 pub fn sharing() -> ConsumerOptions {
@@ -82,8 +82,8 @@ async fn random_shared_commits_equal_single_transactions() {
     .await;
     let mut rng = rng();
     let mut sequence = 0;
-    let usual = [Count(1), Count(2), Note, Read, Schedule, Receipt];
-    let rare = [CountLocked, AddLine, Remove, Connection];
+    let usual = [Count(1), Count(2), Note, AddLine, Read, Schedule, Receipt];
+    let rare = [CountLocked, Remove, Connection];
     // Each lane has its own carts, so the result does not depend on the order of the lanes. All read cart 0.
     let messages = Vec::from_iter((0..300).map(|_| {
         let lane = rng.usize(0..80);

@@ -15,6 +15,8 @@ use outbox_tests::{
 use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 
+use crate::course::{self, Course};
+
 #[aggregate(table = "cart", events(Seen))]
 pub struct Cart {
     id: String,
@@ -61,6 +63,8 @@ pub enum Step {
     LockReceipt,
     Note,
     AddLine,
+    /// Edits a course with this seed.
+    Edit(u64),
     Remove,
     Read,
     Schedule,
@@ -77,8 +81,14 @@ pub enum Step {
     Panic,
 }
 
-pub trait ShopDb: TestDatabase + Stores<Cart> + Stores<Receipt> + Generates<Receipt> {}
-impl<DB: TestDatabase + Stores<Cart> + Stores<Receipt> + Generates<Receipt>> ShopDb for DB {}
+pub trait ShopDb:
+    TestDatabase + Stores<Cart> + Stores<Course> + Stores<Receipt> + Generates<Receipt>
+{
+}
+impl<DB: TestDatabase + Stores<Cart> + Stores<Course> + Stores<Receipt> + Generates<Receipt>> ShopDb
+    for DB
+{
+}
 
 pub struct Calls {
     pub started: Mutex<usize>,
@@ -120,6 +130,7 @@ async fn play<DB: ShopDb>(
             }
             Step::Fail => drop(uow.get::<Receipt>(&-1).await?),
             Step::LockReceipt => drop(uow.find_for_update::<Receipt>(&1).await?),
+            Step::Edit(seed) => course::edit_stored(uow, id, *seed).await?,
             Step::Panic => panic!("a bug"),
             step => change(uow, *step, id).await?,
         }

@@ -140,7 +140,7 @@ async fn work_that_prevents_sharing_is_logged_once_with_its_reason() {
         ("SELECT 1", vec![], Some("saved and raised nothing")),
         ("SELECT 1", vec![Add, Connection], Some("its own SQL")),
         ("SELECT 1", vec![CountLocked], Some("`get_for_update`")),
-        ("SELECT 1", vec![AddLine], Some("changes children")),
+        ("SELECT 1", vec![AddLine], None),
         ("SELECT 1", vec![Remove], Some("removes an aggregate")),
         ("SELECT 1", vec![Read; 51], Some("more than 50 events")),
         (trigger, vec![Add], Some("trigger runs a statement")),

@@ -3,11 +3,13 @@
 //! Bound arguments can't be moved to another statement. So a save in a group binds them twice: for its own statement, and
 //! here. When the unit of work has ended, it is known which of the two runs.
 
+use std::iter::repeat_n;
 use std::sync::Arc;
 
 use sqlx::error::BoxDynError;
 use sqlx::{Arguments, Database};
 
+use super::row_write::ChildAction;
 use super::write::{Bind, MAX_ARGUMENTS};
 use crate::store::{Backend, RowWrite, WriteBatch, WriteStep};
 
@@ -18,7 +20,7 @@ const MAX_ROWS: usize = 256;
 
 pub(crate) struct CombinedWrites<DB: Database>(Vec<CombinedWrite<DB>>);
 
-/// Inserts or updates of the same columns of many aggregates.
+/// The same write for many aggregates. The children of one write are never divided, because they can swap positions.
 pub struct CombinedWrite<DB: Database> {
     /// The first one.
     pub(in crate::store) shape: RowWrite,
@@ -34,7 +36,7 @@ impl<DB: Backend> CombinedWrites<DB> {
         Self(Vec::new())
     }
 
-    /// Adds the last write of a batch, if it can be combined.
+    /// Adds the last write of a batch, if it can be combined. `bind` binds each of its rows with the aggregate's id.
     pub(in crate::store) fn add(
         &mut self,
         unit: usize,
@@ -44,9 +46,10 @@ impl<DB: Backend> CombinedWrites<DB> {
         let Some(row) = batch.rows.last().filter(|_| batch.is_combinable()) else {
             return Ok(());
         };
-        let (place, id) = (batch.rows.len() - 1, Some((unit, row.aggregate_id.clone())));
+        let place = batch.rows.len() - 1;
+        let ids = repeat_n(Some((unit, row.aggregate_id.clone())), row.count);
         if let Some(write) = self.0.iter_mut().rfind(|write| write.takes(place, row)) {
-            write.rows.push(id);
+            write.rows.extend(ids);
             return bind(&mut write.arguments);
         }
         let mut arguments = DB::Arguments::default();
@@ -54,7 +57,7 @@ impl<DB: Backend> CombinedWrites<DB> {
         self.0.push(CombinedWrite {
             shape: row.clone(),
             place,
-            rows: vec![id],
+            rows: ids.collect(),
             arguments,
         });
         Ok(())
@@ -91,8 +94,10 @@ impl<DB: Database> CombinedWrite<DB> {
     }
 
     fn takes(&self, place: usize, row: &RowWrite) -> bool {
-        let (shape, rows) = (&self.shape, (self.rows.len() + 1).next_power_of_two());
-        (self.place, shape.step, &shape.columns) == (place, row.step, &row.columns)
+        let shape = &self.shape;
+        let rows = (self.rows.len() + row.count).next_power_of_two();
+        (self.place, &shape.columns) == (place, &row.columns)
+            && shape.step.for_one_row() == row.step.for_one_row()
             && shape.facts.as_ref().map(Arc::as_ptr) == row.facts.as_ref().map(Arc::as_ptr)
             && rows <= MAX_ROWS
             && rows * self.width() <= MAX_ARGUMENTS
@@ -100,14 +105,20 @@ impl<DB: Database> CombinedWrite<DB> {
 }
 
 impl<DB: Backend> WriteBatch<DB> {
-    /// Whether it only inserts and updates the own rows of a few aggregates.
+    /// Whether it has only a few writes that work as statements of their own, and for many aggregates at once.
     pub(crate) fn is_combinable(&self) -> bool {
         let is_plain = |row: &RowWrite| {
             row.facts.as_ref().is_some_and(|facts| match row.step {
                 WriteStep::Insert => facts.id_key.is_some(),
+                WriteStep::Children(write) => {
+                    write.action != ChildAction::RemoveTwins && !facts.has_inner_keys()
+                }
                 step => step == WriteStep::Update,
             })
         };
-        self.is_one_statement() && self.rows.len() <= MAX_WRITES && self.rows.iter().all(is_plain)
+        DB::ONE_STATEMENT
+            && self.version_checks.is_empty()
+            && self.rows.len() <= MAX_WRITES
+            && self.rows.iter().all(is_plain)
     }
 }

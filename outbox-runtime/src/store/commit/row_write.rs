@@ -14,10 +14,6 @@ pub struct RowWrite {
     /// `None` for a table of the runtime.
     pub(crate) facts: Option<Arc<Facts>>,
     /// The number of rows that it writes, if that is known.
-    #[cfg_attr(
-        not(feature = "sqlx-sqlite"),
-        allow(dead_code, reason = "the SQL checks it")
-    )]
     pub(crate) count: usize,
     /// The digest of the children at the load, if they can be older than the version.
     #[cfg_attr(
@@ -93,6 +89,14 @@ pub(crate) enum ChildAction {
 impl WriteStep {
     pub(in crate::store) const fn writes_fields(self) -> bool {
         matches!(self, Self::Insert | Self::Update | Self::Archive)
+    }
+
+    /// The same step, whatever the number of its rows.
+    pub(in crate::store) const fn for_one_row(self) -> Self {
+        match self {
+            Self::Children(write) => Self::Children(ChildWrite { rows: 1, ..write }),
+            step => step,
+        }
     }
 
     /// Whether it is for the aggregate's own row.

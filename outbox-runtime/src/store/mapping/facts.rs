@@ -325,6 +325,12 @@ impl Facts {
         Err(Error::missing_policy(aggregate_type, table))
     }
 
+    /// Whether its tables have other foreign keys to each other than those to the owners. These can need all writes of a
+    /// save in one statement.
+    pub(in crate::store) const fn has_inner_keys(&self) -> bool {
+        !self.foreign_keys.all.is_empty()
+    }
+
     /// Whether the insert of a child reads a new row of this part, which it can't see in the same statement.
     pub(super) fn is_read_by_children(&self, part: usize) -> bool {
         let mapping = self.mapping;

@@ -271,7 +271,7 @@ impl<DB: Backend> Save<'_, DB> {
         version: i64,
     ) -> Result<(), Error> {
         let (facts, expected_version) = (self.facts, self.expected_version);
-        self.add(step, columns, 1, &|arguments| {
+        let bind: Bind<'_, DB> = &|arguments| {
             if step == WriteStep::Insert {
                 node.write_id(&mut ids(facts, 0, false, arguments))?;
             }
@@ -287,7 +287,9 @@ impl<DB: Backend> Save<'_, DB> {
                 DB::add_i64(arguments, expected_version)?;
             }
             Ok(())
-        })
+        };
+        self.add(step, columns, 1, bind)?;
+        self.combine(bind)
     }
 
     /// Rows of `NULL` fill a write up to a power of two. So lists of all lengths share a few prepared statements.
@@ -320,28 +322,29 @@ impl<DB: Backend> Save<'_, DB> {
             if number > 0 {
                 self.batch.end_statement();
             }
+            let bind_id: Bind<'_, DB> =
+                &|arguments| sources.root.write_id(&mut ids(facts, 0, false, arguments));
             self.add(
                 WriteStep::Children(write),
                 columns,
                 chunk.len(),
                 &|arguments| {
-                    sources
-                        .root
-                        .write_id(&mut ids(facts, 0, false, arguments))?;
+                    bind_id(arguments)?;
                     DB::add_i64(arguments, i64::try_from(chunk.len())?)?;
                     for (index, row) in chunk.iter().cycle().take(write.rows).enumerate() {
-                        sources.bind(
-                            facts,
-                            write,
-                            columns,
-                            *row,
-                            index >= chunk.len(),
-                            arguments,
-                        )?;
+                        let is_filler = index >= chunk.len();
+                        sources.bind(facts, write, columns, *row, is_filler, arguments)?;
                     }
                     Ok(())
                 },
             )?;
+            self.combine(&|arguments| {
+                for row in chunk {
+                    bind_id(arguments)?;
+                    sources.bind(facts, write, columns, *row, false, arguments)?;
+                }
+                Ok(())
+            })?;
         }
         Ok(())
     }
@@ -369,6 +372,11 @@ impl<DB: Backend> Save<'_, DB> {
             statement,
             first_argument,
         });
+        Ok(())
+    }
+
+    /// In a group, adds the last write to the combined ones.
+    fn combine(&mut self, bind: Bind<'_, DB>) -> Result<(), Error> {
         if let Some((combined, unit)) = &mut self.combined {
             let added = combined.add(*unit, self.batch, bind);
             added.map_err(|error| self.not_encoded(error))?;

@@ -1,4 +1,4 @@
-//! One insert or update for many aggregates.
+//! One insert, update or delete for many aggregates.
 //!
 //! Its rows are a list of arguments, because not every type of a column has arrays that `unnest` can take apart. Rows of
 //! `NULL` fill the list up to a power of two, so that all sizes share a few prepared statements.
@@ -14,7 +14,7 @@ use crate::store::{CombinedWrite, Error, Values, WriteStep};
 
 const WRITING: &str = "writing the aggregates of a group";
 
-/// Fails unless each row of the list has hit exactly one row of the table.
+/// Fails if a row of the list misses its row in the table, or hits several aggregates.
 pub(super) async fn run(
     connection: &mut PgConnection,
     mut write: CombinedWrite<Postgres>,
@@ -22,9 +22,11 @@ pub(super) async fn run(
     let (width, rows) = (write.width(), write.rows.len().next_power_of_two());
     let bound = bind_rest(&mut write.arguments, rows * width, ranks(&write.rows));
     bound.map_err(|error| Error::database(WRITING)(sqlx::Error::Encode(error)))?;
-    let (hit, distinct) = match write.shape.step {
-        WriteStep::Insert => ("1", ""),
-        _ => ("v.column1", "DISTINCT "),
+    let step = write.shape.step;
+    // An insert can't return a column of its source, and hits no row twice.
+    let (hit, distinct) = match step != WriteStep::Insert && step.needs_all_rows() {
+        true => ("v.column1", "DISTINCT "),
+        false => ("1", ""),
     };
     let sql = format!(
         "WITH outbox_write (hit) AS ({} RETURNING {hit}) SELECT count(*), count({distinct}hit) FROM outbox_write",
@@ -35,7 +37,10 @@ pub(super) async fn run(
         .fetch_one(connection)
         .await
         .map_err(Error::database(WRITING))?;
-    match all == distinct && usize::try_from(all) == Ok(write.rows.iter().flatten().count()) {
+    let has_missed = step.needs_all_rows()
+        && usize::try_from(distinct) != Ok(write.rows.iter().flatten().count());
+    // Equal values in a list of children have one key.
+    match !has_missed && (all == distinct || !step.is_of_root()) {
         true => Ok(()),
         // The messages are then handled one by one, which finds the aggregate.
         false => {
@@ -45,12 +50,12 @@ pub(super) async fn run(
     }
 }
 
-/// Like all commits, it locks in the order of the ids as texts.
+/// Like all commits, it locks in the order of the ids as texts. Children keep their order, which a counter can record.
 fn ranks(rows: &[Option<(usize, String)>]) -> Vec<i32> {
     let mut ranks = vec![0; rows.len()];
     let used = rows.iter().zip(&mut ranks);
     let mut used = Vec::from_iter(used.filter_map(|(row, rank)| Some((&row.as_ref()?.1, rank))));
-    used.sort_unstable();
+    used.sort_by_key(|(id, _)| *id);
     for ((_, rank), number) in used.into_iter().zip(1..) {
         *rank = number;
     }

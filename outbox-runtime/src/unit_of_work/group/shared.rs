@@ -12,7 +12,7 @@ use crate::store::{Backend, Error, WriteBatch};
 use crate::unit_of_work::transaction::access::Link;
 use crate::unit_of_work::{Outbox, UnitOfWork, WrittenChanges};
 
-/// Maximum number of loaded rows, and of events. With more, a connection for each handler is faster than one for all.
+/// Maximum number of loaded rows, of written rows, and of events. With more, a connection for each handler is faster than one for all.
 const MAX_ROWS: usize = 50;
 /// Maximum size of all payloads. The events of all members are one statement.
 const MAX_PAYLOAD_BYTES: usize = 64 << 10;
@@ -33,9 +33,10 @@ pub(crate) const USES_CONNECTION: &str = "it needs the connection, such as for i
 pub(crate) const LOCKS: &str =
     "it loads with a lock; use `get` instead of `get_for_update`, or add `grouped`";
 pub(crate) const HAS_TRIGGER: &str = "it saves to a table whose trigger runs a statement";
-const LARGE: &str = "it loads more than 50 rows, or raises more than 50 events or 64 KiB";
-const NOT_COMBINABLE: &str = "it changes children, removes an aggregate, saves more than eight, or adds one whose id has no \
-    immediate unique key; add `grouped`";
+const LARGE: &str = "it loads or writes more than 50 rows, or raises more than 50 events or 64 KiB";
+const NOT_COMBINABLE: &str = "it removes an aggregate or one of several equal children, needs more than eight writes, \
+    changes children that have foreign keys to each other, or adds an aggregate whose id has no immediate unique key; add \
+    `grouped`";
 const CHECKS_VERSION: &str = "a trigger sets the version of its table; add `WHEN (NEW.version = OLD.version)` to the trigger";
 
 impl<DB: Backend> Group<DB> {
@@ -90,7 +91,8 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
                 .iter()
                 .chain(batch.scheduled.iter().map(|row| &row.event))
         };
-        let is_small = self.loaded_rows.max(events().count()) <= MAX_ROWS
+        let written_rows = batch.rows.iter().map(|row| row.count).sum();
+        let is_small = self.loaded_rows.max(written_rows).max(events().count()) <= MAX_ROWS
             && events().map(|event| event.payload.len()).sum::<usize>() <= MAX_PAYLOAD_BYTES;
         match self.access.exclusive {
             Some(reason) => Footprint::Exclusive(reason),

@@ -19,6 +19,8 @@ struct Arguments<'w, DB> {
     child: &'w ChildTable,
     /// The number of arguments so far.
     width: usize,
+    /// Whether each row begins with the id of its aggregate.
+    is_combined: bool,
     database: PhantomData<DB>,
 }
 
@@ -40,14 +42,21 @@ impl RowWrite {
         self.remove_sql::<DB>(part, false, &format!("{rows} AND {condition}"))
     }
 
-    pub(super) fn children_sql<DB: Values>(&self, write: ChildWrite, condition: &str) -> String {
+    /// `combined` is the table `v` with the rows of many aggregates. Without it, the write has its own arguments.
+    pub(super) fn children_sql<DB: Values>(
+        &self,
+        write: ChildWrite,
+        condition: &str,
+        combined: Option<&str>,
+    ) -> String {
         let (part, child) = (write.part, self.table.child(write.part));
         let table = child.table.quoted::<DB>();
         let mut arguments = Arguments::<DB> {
             row: self,
             write,
             child,
-            width: 0,
+            width: combined.map_or(0, |_| self.table.root.columns.ids.len()),
+            is_combined: combined.is_some(),
             database: PhantomData,
         };
         let is_new = matches!(write.action, ChildAction::Insert | ChildAction::Restore);
@@ -58,11 +67,14 @@ impl RowWrite {
         };
         let (names, values) = arguments.assignments(is_new);
         let columns = quoted::<DB>("", &names);
-        // The first column numbers the rows, so that those which fill up the list can be left out.
-        let (list, is_used) = (
-            arguments.list(),
-            format!("v.column1 <= {}", self.after_id()),
-        );
+        let (list, is_used) = match combined {
+            Some(list) => (list.to_owned(), "true".to_owned()),
+            // The first column numbers the rows, so that those which fill up the list can be left out.
+            None => (
+                arguments.list(),
+                format!("v.column1 <= {}", self.after_id()),
+            ),
+        };
         let source = format!("FROM {list} WHERE {is_used}");
         let live = is_live::<DB>("c.", child.archive);
         let restore_key = self
@@ -98,6 +110,17 @@ impl RowWrite {
                 archives,
                 &self.is_below::<DB>(below, part, &key.is_in(&source)),
             ),
+            // Only a join can return which rows of the list were found.
+            ChildAction::Remove if combined.is_some() => match child.archive.map(DB::quote_name) {
+                Some(archive) => update(
+                    &format!("{archive} = {}", DB::NOW),
+                    &(key.is_equal() + &live),
+                ),
+                None => format!(
+                    "DELETE FROM {table} AS c USING {list} WHERE {}",
+                    key.is_equal()
+                ),
+            },
             ChildAction::Remove => remove(part, true, &key.is_in(&source)),
             ChildAction::RemoveTwins => {
                 let (id, rows, count) = (DB::ROW_ID, key.is_in(&source), self.after_id());
@@ -211,7 +234,13 @@ impl<'w, DB: Values> Arguments<'w, DB> {
     fn path(&mut self, part: usize) -> Path {
         let row = self.row;
         if part == 0 {
-            return row.root_path();
+            let mut path = row.root_path();
+            if self.is_combined {
+                path[0] = Vec::from_iter(
+                    (0..path[0].len()).map(|index| format!("v.column{}", index + 2)),
+                );
+            }
+            return path;
         }
         let child = row.table.child(part);
         let mut path = self.path(child.owner);
@@ -233,7 +262,8 @@ impl<'w, DB: Values> Arguments<'w, DB> {
         for (name, value) in child.parent.iter().zip(self.row.parent::<DB>(part, &path)) {
             let column = format!("c.{}", DB::quote_name(name));
             // A literal gets the type of its column only in a direct comparison.
-            if child.owner == 0 || matches!(self.row.table.origin(part, name), Origin::Constant(_))
+            if child.owner == 0 && !self.is_combined
+                || matches!(self.row.table.origin(part, name), Origin::Constant(_))
             {
                 constants.push(format!("{column} = {value}"));
             } else {

@@ -53,13 +53,16 @@ impl RowWrite {
                 format!("DELETE FROM {table} WHERE {row} AND {condition}")
             }
             WriteStep::DeleteChildren { part } => self.delete_children_sql::<DB>(part, condition),
-            WriteStep::Children(write) => self.children_sql::<DB>(write, condition),
+            WriteStep::Children(write) => self.children_sql::<DB>(write, condition, None),
         }
     }
 
-    /// The same insert or update for each row of the table `v`, whose columns after the first one are the arguments.
+    /// The same write for each row of the table `v`, whose columns after the first one are the arguments.
     #[cfg(feature = "sqlx-postgres")]
     pub(in crate::store) fn combined_sql<DB: Values>(&self, list: &str) -> String {
+        if let WriteStep::Children(write) = self.step {
+            return self.children_sql::<DB>(write, "true", Some(list));
+        }
         let (root, version) = (&self.table.root, self.table.version.as_str());
         let is_insert = self.step == WriteStep::Insert;
         let new_ids = root

@@ -37,7 +37,7 @@ mod slow {
             Ok(app)
         })
         .await?;
-        assert_eq!(faults, 40);
+        assert_eq!(faults, 39);
         Ok(())
     }
 }

@@ -16,7 +16,7 @@ const NULL: u32 = 1 << 31;
 const JSON: u32 = 1 << 30;
 
 thread_local! {
-    /// Set by each `check` before a write. sqlx's traits can't show a rule inside of an `Option`, an array or a newtype.
+    /// Set by each `check` before a write. sqlx's traits can't show a rule inside of an `Option` or another newtype.
     pub(crate) static WAS_CHECKED: Cell<bool> = const { Cell::new(false) };
 }
 

@@ -11,6 +11,8 @@ fn main() -> Result<()> {
     println!("cargo::rerun-if-changed=Cargo.lock");
     let (package, ending) = match env::var("CARGO_PKG_NAME")?.as_str() {
         "outbox-bench-peers-obix" => ("obix", ".sql"),
+        // That build has not downloaded the package.
+        _ if env::var_os("CARGO_FEATURE_ALL_SYSTEMS").is_none() => return Ok(()),
         // Without the tables of an optional feature.
         _ => ("outbox-postgres", "_init.sql"),
     };

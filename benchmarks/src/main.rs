@@ -7,6 +7,7 @@
 #![cfg_attr(not(feature = "all-sections"), allow(dead_code, unused_imports))]
 
 mod chart;
+mod comparison;
 mod crates;
 mod domain;
 mod load;
@@ -23,7 +24,11 @@ use std::time::Instant;
 use anyhow::{Result, ensure};
 use clap::Parser as _;
 
-use crate::measure::{Bench, Scale, print, print_without_goals};
+use crate::comparison::{Comparison, print, print_without_goals};
+use crate::measure::{Bench, Scale};
+
+/// Number of runs whose median a page shows.
+const RUNS: usize = 3;
 
 /// Measures outbox-runtime against hand-written code and other crates.
 #[derive(Debug, clap::Parser)]
@@ -49,8 +54,8 @@ struct Cli {
     #[arg(long, value_name = "FILE")]
     peers: Option<PathBuf>,
 
-    /// Write the results into this page of the book
-    #[arg(long, value_name = "FILE")]
+    /// Run three times, and write the medians into this page of the book
+    #[arg(long, value_name = "FILE", conflicts_with = "quick")]
     page: Option<PathBuf>,
 
     /// Fail if a ratio is worse than in this page of the book by more than its spread
@@ -86,39 +91,16 @@ async fn main() -> Result<()> {
     if let Some(arguments) = cli.memory {
         return sections::memory::relay(&bench, &arguments).await;
     }
-    let (mut all, mut failed) = (Vec::new(), Vec::new());
     let names = match bench.is_overview {
         true => overview::SECTIONS.map(str::to_owned).into(),
         false => cli.only,
     };
-    for section in sections::select(&names)? {
-        let started = Instant::now();
-        let comparisons = (section.run)(&bench).await;
-        bench.progress.set_message("");
-        let comparisons = match comparisons {
-            Ok(comparisons) => comparisons,
-            Err(error) => {
-                eprintln!("\n{}: {error:#}", section.name);
-                failed.push(section.name);
-                continue;
-            }
-        };
-        // After each section, so that an interrupted run has printed its first results.
-        println!(
-            "\n{}: {} ({} s)\n{}",
-            section.name,
-            section.about,
-            started.elapsed().as_secs(),
-            print(&comparisons)
-        );
-        all.extend(comparisons);
+    let mut runs = Vec::new();
+    for _ in 0..if cli.page.is_some() { RUNS } else { 1 } {
+        runs.push(run(&bench, &names).await?);
     }
     bench.progress.finish_and_clear();
-    ensure!(
-        failed.is_empty(),
-        "these sections failed, so nothing was compared or written: {}",
-        failed.join(", ")
-    );
+    let all = Comparison::medians(&runs);
     let answers = overview::answers(&all);
     let (rows, tables) = match bench.is_overview {
         true => (
@@ -151,4 +133,37 @@ async fn main() -> Result<()> {
         }
     }
     Ok(())
+}
+
+/// Runs each section once, and prints its table.
+async fn run(bench: &Bench, names: &[String]) -> Result<Vec<Comparison>> {
+    let (mut all, mut failed) = (Vec::new(), Vec::new());
+    for section in sections::select(names)? {
+        let started = Instant::now();
+        let comparisons = (section.run)(bench).await;
+        bench.progress.set_message("");
+        let comparisons = match comparisons {
+            Ok(comparisons) => comparisons,
+            Err(error) => {
+                eprintln!("\n{}: {error:#}", section.name);
+                failed.push(section.name);
+                continue;
+            }
+        };
+        // After each section, so that an interrupted run has printed its first results.
+        println!(
+            "\n{}: {} ({} s)\n{}",
+            section.name,
+            section.about,
+            started.elapsed().as_secs(),
+            print(&comparisons)
+        );
+        all.extend(comparisons);
+    }
+    ensure!(
+        failed.is_empty(),
+        "these sections failed, so nothing was compared or written: {}",
+        failed.join(", ")
+    );
+    Ok(all)
 }

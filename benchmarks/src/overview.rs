@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 use std::slice;
 
-use crate::measure::{Comparison, print_without_goals};
+use crate::comparison::{Comparison, print_without_goals};
 
 /// A question with its rows.
 pub(crate) struct Answer {
@@ -40,8 +40,7 @@ pub(crate) fn answers(all: &[Comparison]) -> Vec<Answer> {
     let answer = |block: &'static str| {
         let (question, lines) = block.split_once('\n')?;
         let rows = Vec::from_iter(lines.lines().filter_map(|line| select(all, line)));
-        let charted = lines.lines().filter(|line| !line.starts_with('-'));
-        let bars = charted.filter_map(|line| select(all, line)).collect();
+        let bars = Vec::from_iter(rows.iter().filter(|row| row.has_reference()).cloned());
         (!rows.is_empty()).then_some(Answer {
             question,
             rows,
@@ -164,8 +163,8 @@ mod tests {
     }
 
     #[test]
-    fn the_chart_leaves_out_a_row_without_a_real_reference() {
-        let answers = answers(&[row("statements of an idle instance", "one")]);
+    fn the_chart_leaves_out_a_row_without_a_reference() {
+        let answers = answers(&[row("statements of an idle instance", "")]);
         assert!(tables(&answers).contains("idle"));
         assert!(!crate::chart::svg(&answers).contains("idle"));
     }

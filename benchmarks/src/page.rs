@@ -2,26 +2,23 @@
 
 use std::fs;
 use std::path::Path;
+use std::process::Command;
 use std::thread::available_parallelism;
 
 use anyhow::{Context as _, Result, ensure};
 
-use crate::measure::{Bench, Comparison, Scale};
+use crate::RUNS;
+use crate::measure::{Bench, Comparison};
 
 const RESULTS: &str = "<!-- written by cargo xtask bench -->\n";
 const END: &str = "<!-- end of the results -->";
 
-/// A sentence with the command and the machine.
+/// A sentence with the command, the compiler and the machine.
 pub(crate) fn origin(bench: &Bench, only: &[String]) -> Result<String> {
     let sections = match only {
         _ if bench.is_overview => String::new(),
         [] => " --all".to_owned(),
         _ => format!(" --only {}", only.join(" --only ")),
-    };
-    let quick = if bench.scale == Scale::Full {
-        ""
-    } else {
-        " --quick"
     };
     let peers = if bench.peers.is_some() {
         ""
@@ -32,9 +29,15 @@ pub(crate) fn origin(bench: &Bench, only: &[String]) -> Result<String> {
     let model = processors
         .lines()
         .find_map(|line| line.strip_prefix("model name\t: "));
+    let compiler = String::from_utf8(Command::new("rustc").arg("--version").output()?.stdout)?;
     Ok(format!(
-        "From `cargo xtask bench{sections}{quick}{peers} --write` with version {} on {} cores ({}), which also ran all servers.",
+        "The medians of {RUNS} runs, from `cargo xtask bench{sections}{peers} --write` with version {} and Rust {} on {} cores \
+         ({}), which also ran all servers.",
         env!("CARGO_PKG_VERSION"),
+        compiler
+            .split(' ')
+            .nth(1)
+            .context("rustc printed no version")?,
         available_parallelism()?,
         model.unwrap_or(std::env::consts::ARCH),
     ))
@@ -61,7 +64,7 @@ pub(crate) fn compare(file: &Path, comparisons: &[Comparison]) -> Result<()> {
     );
     ensure!(
         compared > 0,
-        "no ratio can be compared; use the options that the page names, such as `--quick`"
+        "no ratio can be compared; use the options that the page names"
     );
     ensure!(
         falls.is_empty(),
@@ -99,7 +102,7 @@ fn replace(page: &str, results: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::measure::{Goal, print_without_goals};
+    use crate::comparison::{Goal, print_without_goals};
 
     fn row(what: &str, goal: Goal, ours: [f64; 3]) -> Comparison {
         let (what, against) = (what.to_owned(), "by hand".to_owned());

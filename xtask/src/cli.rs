@@ -191,8 +191,8 @@ pub(crate) struct BenchOptions {
     #[arg(long)]
     pub(crate) quick: bool,
 
-    /// Write the results into the book and the README, or with `--all` or `--only` into `benchmarks/RESULTS.md`
-    #[arg(long)]
+    /// Write the medians of three runs into the book and the README, or with `--all` or `--only` into `benchmarks/RESULTS.md`
+    #[arg(long, conflicts_with = "quick")]
     pub(crate) write: bool,
 
     /// Name each ratio that is worse than the written one by more than its spread, and then fail

@@ -56,16 +56,13 @@ fn handled() -> std::sync::MutexGuard<'static, Vec<(usize, Instant)>> {
 pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let rows = bench.fixed_rows(100_000);
     let sides = vec![
-        side("an idle service", || delay(bench, "import", 0)),
         side("handlers", || delay(bench, "import", rows)),
         side("mails", || delay(bench, "mail", rows)),
     ];
     let (delays, mut results) = (bench.measure_slow(sides).await?, Vec::new());
-    for (index, kind) in [(1, "handlers"), (2, "mails")] {
+    for (index, kind) in [(0, "handlers"), (1, "mails")] {
         let what = format!("p99 of a delay beside {rows} {kind} of 30 ms");
-        let figures = [(index, 0), (0, 1)];
-        let against = "an idle service, plus 1 s";
-        results.push(delays.compare_figures(what, against, "ms", Goal::AtMost(1.0), figures)?);
+        results.push(delays.figure(what, "ms", Goal::OursAtMost(1_000.0), (index, 0))?);
     }
     if bench.is_overview {
         return Ok(results);
@@ -73,9 +70,7 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let sides = [10 * rows, rows].map(|rows| {
         side(format!("{rows} events"), move || async move {
             let database = bench.server.database("backlog").await?;
-            let [used, _] =
-                in_process(bench, &format!("{} {rows} 0 backlog", database.name())).await?;
-            Ok([used])
+            in_process(bench, &format!("{} {rows} 0 backlog", database.name())).await
         })
     });
     let what = format!("memory above idle with a backlog of {} events", 10 * rows);
@@ -122,19 +117,18 @@ async fn order(outbox: &Outbox<Postgres>, orders: usize) -> Result<Vec<Duration>
     Ok(delays)
 }
 
-/// The 99th percentile in milliseconds, and the same plus a second.
-async fn delay(bench: &Bench, slow: &'static str, rows: i64) -> Result<[f64; 2]> {
+/// The 99th percentile in milliseconds.
+async fn delay(bench: &Bench, slow: &'static str, rows: i64) -> Result<[f64; 1]> {
     let database = bench.server.database("backlog").await?;
     let outbox = database.outbox(DEFAULT_POOL).await?;
     let app = service(&outbox, slow).await?;
-    insert_with(outbox.pool(), 0, rows, rows.max(1), Ids::Ascending).await?;
+    insert_with(outbox.pool(), 0, rows, rows, Ids::Ascending).await?;
     sleep(bench.time(GRACE, GRACE)).await;
     let delays = order(&outbox, if bench.is_tiny() { 5 } else { 300 }).await?;
     app.shutdown().await?;
     outbox.pool().close().await;
     let p99 = delays.get(delays.len() * 99 / 100).context("no orders")?;
-    let millis = p99.as_secs_f64() * 1_000.0;
-    Ok([millis, millis + 1_000.0])
+    Ok([p99.as_secs_f64() * 1_000.0])
 }
 
 /// Runs in its own process. Returns the additional memory in MiB, when an order has passed the backlog.

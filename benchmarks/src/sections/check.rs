@@ -59,9 +59,7 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let sides = [rows, rows / 10].map(|rows| {
         side(format!("{rows} aggregates"), move || async move {
             create_accounts(pool, 0..rows, 1).await?;
-            let [used, _] =
-                in_process(bench, &format!("{} {rows} 0 check", database.name())).await?;
-            Ok([used])
+            in_process(bench, &format!("{} {rows} 0 check", database.name())).await
         })
     });
     let what = format!("peak memory of a check in which {rows} aggregates fail");

@@ -27,7 +27,7 @@ const ACCOUNTS_PER_WORKER: i64 = 50;
 enum Method {
     Ours,
     /// Loads the account first.
-    OursWithLoad,
+    Execute,
     /// Each commit is a new request.
     OursOnce,
     ByHand(Statements),
@@ -71,7 +71,7 @@ const COMPARISONS: [(&str, Method, i64, &[ByHand]); 3] = [
     ),
     (
         "load, change, commit",
-        Method::OursWithLoad,
+        Method::Execute,
         1,
         &[(
             "by hand, five round trips",
@@ -239,12 +239,10 @@ async fn work(
             }
             match method {
                 Method::Ours => commit_deposits(&outbox, account, events).await?,
-                Method::OursWithLoad => {
-                    let mut uow = outbox.begin(MessageContext::new()).await?;
-                    let mut account = uow.get::<Account>(&account.id).await?;
-                    account.deposit();
-                    uow.save(&mut account).await?;
-                    uow.commit().await?;
+                Method::Execute => {
+                    outbox
+                        .execute(MessageContext::new(), &account.id, Account::deposit)
+                        .await?
                 }
                 Method::OursOnce => deposit_once(&outbox, account).await?,
                 Method::OnceByHand => row.commit_once(outbox.pool()).await?,

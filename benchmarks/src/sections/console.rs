@@ -71,12 +71,11 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
                 .set_message(format!("{page}: {millis:.0} ms"));
             slowest = slowest.max(millis);
         }
-        Ok([slowest, 1_000.0])
+        Ok([slowest])
     };
     let measured = bench.measure(vec![side("ours", slowest)]).await?;
     let name = format!("console, the slowest page, {events} events and {dead} dead letters");
-    let figures = [(0, 0), (0, 1)];
-    let pages = measured.compare_figures(name, "one second", "ms", Goal::AtMost(1.0), figures)?;
+    let pages = measured.figure(name, "ms", Goal::OursAtMost(1_000.0), (0, 0))?;
 
     let rows = events / 10;
     let sides = vec![

@@ -16,17 +16,17 @@ use crate::postgres::{DEFAULT_POOL, create_accounts};
 
 pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let sides = vec![side("ours", || statements(bench))];
-    Ok(vec![bench.measure_slow(sides).await?.compare_figures(
+    let measured = bench.measure_slow(sides).await?;
+    Ok(vec![measured.figure(
         "statements of an idle instance",
-        "one statement a second",
         "statements/s",
         Goal::Less,
-        [(0, 0), (0, 1)],
+        (0, 0),
     )?])
 }
 
-/// Returns the statements per second, and 1.
-async fn statements(bench: &Bench) -> Result<[f64; 2]> {
+/// Returns the statements per second.
+async fn statements(bench: &Bench) -> Result<[f64; 1]> {
     let database = bench.server.database("idle").await?;
     let pool = &database.outbox(1).await?.pool().clone();
     create_accounts(pool, 0..1, 0).await?;
@@ -48,5 +48,5 @@ async fn statements(bench: &Bench) -> Result<[f64; 2]> {
     drain(app, 1).await?;
     check(pool, 1).await?;
     outbox.pool().close().await;
-    Ok([rate, 1.0])
+    Ok([rate])
 }

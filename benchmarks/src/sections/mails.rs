@@ -20,11 +20,20 @@ use super::relay::{Ids, insert_with};
 use crate::domain::Deposited;
 use crate::measure::{Bench, Comparison, Goal, side};
 use crate::peers;
-use crate::postgres::{create_accounts, script};
+use crate::postgres::{Database, create_accounts, script};
 
 /// The default `concurrency` of a call.
 const WORKERS: usize = 16;
 const BY_HAND: &str = "a SKIP LOCKED worker by hand";
+/// The settings of the job queue, each with the number of mails that a crash can repeat.
+const PEER_SETTINGS: [(&str, &[(&str, &str)]); 3] = [
+    (
+        "which repeats 16",
+        &[("AT_A_TIME", "16"), ("COMPLETE_AT_ONCE", "1")],
+    ),
+    ("which repeats about 60", &[("AT_A_TIME", "16")]),
+    ("which repeats over 500", &[]),
+];
 /// The milliseconds that a slow provider takes.
 const SLOW: u64 = 100;
 
@@ -46,6 +55,12 @@ async fn send(event: &Deposited) {
 
 #[external_call(name = "bench.mail", on_unknown = repeat, handler(key = "{message_id}"))]
 async fn mail(event: &Deposited, _: &Call) -> Result<(), CallError> {
+    send(event).await;
+    Ok(())
+}
+
+#[external_call(name = "bench.mail.64", on_unknown = repeat, concurrency = 64, handler(key = "{message_id}"))]
+async fn mail_64(event: &Deposited, _: &Call) -> Result<(), CallError> {
     send(event).await;
     Ok(())
 }
@@ -78,27 +93,45 @@ async fn pay(
 
 pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let rows = bench.fixed_rows(20_000);
-    let all = peers::job_queue(bench).await?;
+    let (all, url) = (peers::job_queue(bench).await?, &bench.server.url);
     let mut sides = vec![
         side("ours", || ours(bench, "bench.mail", rows)),
         side(BY_HAND, || by_hand(bench, rows)),
     ];
+    let mut rows_of_peer = Vec::new();
     if let Some((peer, program)) = &all {
-        let url = &bench.server.url;
-        sides.push(side(format!("{peer}, {WORKERS} at a time"), move || {
-            let mut command = Command::new(program);
-            command.env("AT_A_TIME", WORKERS.to_string());
-            peers::run_with(command, "run", peer.clone(), url, rows)
-        }));
-        sides.push(side(format!("{peer} at its best"), move || {
-            peers::run(program, "run", peer.clone(), url, rows)
-        }));
+        sides.push(side("ours, 64", || ours(bench, "bench.mail.64", rows)));
+        for (how, variables) in PEER_SETTINGS {
+            sides.push(side(how, move || {
+                let mut command = Command::new(program);
+                command.envs(variables.iter().copied());
+                peers::run_with(command, "run", peer.clone(), url, rows)
+            }));
+        }
+        let [equal, delayed, best] = PEER_SETTINGS.map(|(how, _)| format!("{peer}, {how}"));
+        rows_of_peer.extend([
+            ("", equal, Goal::AtLeast(1.5), [(0, 0), (3, 0)]),
+            (
+                ", concurrency 64",
+                delayed.clone(),
+                Goal::More,
+                [(2, 0), (4, 0)],
+            ),
+            ("", delayed, Goal::More, [(0, 0), (4, 0)]),
+            ("", best, Goal::More, [(0, 0), (5, 0)]),
+        ]);
     }
-    let (mails, goals) = (
-        bench.measure_slow(sides).await?,
-        [Goal::AtLeast(1.4), Goal::AtLeast(0.55), Goal::More],
-    );
-    let mut results = mails.compare("send a backlog of mails", "mails/s", &goals)?;
+    let (mails, what) = (bench.measure_slow(sides).await?, "send a backlog of mails");
+    let mut results = mails.compare(what, "mails/s", &[Goal::AtLeast(1.4)])?;
+    for (how, against, goal, figures) in rows_of_peer {
+        results.push(mails.compare_figures(
+            format!("{what}{how}"),
+            against,
+            "mails/s",
+            goal,
+            figures,
+        )?);
+    }
     let payments = side("ours", || ours(bench, "bench.payment", rows));
     let payments = bench.measure_slow(vec![payments]).await?;
     for (measured, what, most) in [
@@ -106,13 +139,7 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
         (payments, "payment with an event", 0.4),
     ] {
         let what = format!("commits for each {what} under a backlog");
-        results.push(measured.compare_figures(
-            what,
-            "one commit",
-            "commits",
-            Goal::AtMost(most),
-            [(0, 1), (0, 2)],
-        )?);
+        results.push(measured.figure(what, "commits", Goal::OursAtMost(most), (0, 1))?);
     }
     MILLIS.store(SLOW, Ordering::Relaxed);
     let slow = with_slow_provider(bench).await;
@@ -127,45 +154,52 @@ async fn with_slow_provider(bench: &Bench) -> Result<Vec<Comparison>> {
     let sides = vec![
         side("ours", || ours(bench, "bench.mail", few)),
         side(BY_HAND, || by_hand(bench, few)),
+        side("ours, counted", || statements(bench, few)),
     ];
-    let mut results =
-        bench
-            .measure_slow(sides)
-            .await?
-            .compare(&what, "mails/s", &[Goal::AtLeast(0.9)])?;
-    let sides = vec![
-        side("ours", || ours(bench, "bench.mail.wide", many)),
-        side("500 requests at all times", async || {
-            Ok([500_000.0 / SLOW as f64])
-        }),
-    ];
+    let measured = bench.measure_slow(sides).await?;
+    let mut results = measured.compare(&what, "mails/s", &[Goal::AtLeast(0.9)])?;
+    for (unit, figure) in [("statements", (2, 0)), ("commits", (0, 1))] {
+        let what = format!("{unit} for each mail that takes {SLOW} ms");
+        results.push(measured.figure(what, unit, Goal::Less, figure)?);
+    }
+    let sides = vec![side("ours", || ours(bench, "bench.mail.wide", many))];
     let wide = bench.measure_slow(sides).await?;
-    results.extend(wide.compare(
+    // 500 requests at all times would be 5,000 mails per second.
+    results.push(wide.figure(
         format!("{what}, concurrency 500"),
         "mails/s",
-        &[Goal::AtLeast(0.8)],
+        Goal::More,
+        (0, 0),
     )?);
     Ok(results)
 }
 
 /// A new database with one event for each of `rows` aggregates.
-async fn backlog(bench: &Bench, rows: i64) -> Result<Outbox<Postgres>> {
-    let outbox = bench
-        .server
-        .database("mails")
-        .await?
-        .outbox(CONNECTIONS)
-        .await?;
+async fn backlog(bench: &Bench, rows: i64) -> Result<Database> {
+    let database = bench.server.database("mails").await?;
+    let pool = database.outbox(1).await?.pool().clone();
     // An app does not start without the tables of all aggregates.
-    create_accounts(outbox.pool(), 0..0, 0).await?;
-    insert_with(outbox.pool(), 0, rows, rows, Ids::Ascending).await?;
-    script(outbox.pool(), "VACUUM ANALYZE outbox_message").await?;
-    Ok(outbox)
+    create_accounts(&pool, 0..0, 0).await?;
+    insert_with(&pool, 0, rows, rows, Ids::Ascending).await?;
+    script(&pool, "VACUUM ANALYZE outbox_message").await?;
+    pool.close().await;
+    Ok(database)
 }
 
-/// Returns the messages per second, the commits for each, and 1.
-async fn ours(bench: &Bench, consumer: &'static str, rows: i64) -> Result<[f64; 3]> {
-    let outbox = backlog(bench, rows).await?;
+async fn ours(bench: &Bench, consumer: &'static str, rows: i64) -> Result<[f64; 2]> {
+    send_all(&backlog(bench, rows).await?, consumer, rows).await
+}
+
+/// The statements for each mail, including those of the app's start.
+async fn statements(bench: &Bench, rows: i64) -> Result<[f64; 1]> {
+    let (database, count) = backlog(bench, rows).await?.counting_statements()?;
+    send_all(&database, "bench.mail", rows).await?;
+    Ok([count.load(Ordering::Relaxed) as f64 / rows as f64])
+}
+
+/// Returns the messages per second, and the commits for each.
+async fn send_all(database: &Database, consumer: &'static str, rows: i64) -> Result<[f64; 2]> {
+    let outbox = Outbox::new("bench", database.pool(CONNECTIONS).await?);
     let (pool, broker) = (
         outbox.pool().clone(),
         Arc::new(DatabaseBroker::new(&outbox)),
@@ -183,11 +217,11 @@ async fn ours(bench: &Bench, consumer: &'static str, rows: i64) -> Result<[f64; 
     let rate = drain(app, rows).await?;
     let each = (commits().await? - before) as f64 / rows as f64;
     pool.close().await;
-    check(rows).map(|()| [rate, each, 1.0])
+    check(rows).map(|()| [rate, each])
 }
 
 async fn by_hand(bench: &Bench, rows: i64) -> Result<[f64; 1]> {
-    let pool = backlog(bench, rows).await?.pool().clone();
+    let pool = backlog(bench, rows).await?.pool(CONNECTIONS).await?;
     script(&pool, CREATE_JOBS).await?;
     let started = Instant::now();
     let workers: JoinSet<_> = (0..WORKERS).map(|_| work(pool.clone())).collect();

@@ -46,15 +46,12 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
 
 /// Compares the result of [`in_process`] with its limit.
 pub(super) async fn compare(bench: &Bench, name: String, side: Side<'_>) -> Result<Comparison> {
-    let (limit, goal) = (format!("the limit of {LIMIT} MiB"), Goal::AtMost(1.0));
-    bench
-        .measure(vec![side])
-        .await?
-        .compare_figures(name, limit, "MiB", goal, [(0, 0), (0, 1)])
+    let measured = bench.measure(vec![side]).await?;
+    measured.figure(name, "MiB", Goal::OursAtMost(LIMIT), (0, 0))
 }
 
-/// Runs [`relay`] in another process. Returns its result and the limit.
-pub(super) async fn in_process(bench: &Bench, arguments: &str) -> Result<[f64; 2]> {
+/// Runs [`relay`] in another process. Returns its result.
+pub(super) async fn in_process(bench: &Bench, arguments: &str) -> Result<[f64; 1]> {
     let output = Command::new(std::env::current_exe()?)
         .args(["--postgres", &bench.server.url, "--memory", arguments])
         .kill_on_drop(true)
@@ -62,7 +59,7 @@ pub(super) async fn in_process(bench: &Bench, arguments: &str) -> Result<[f64; 2
         .await?;
     let errors = String::from_utf8_lossy(&output.stderr);
     ensure!(output.status.success(), "{}", errors.trim());
-    Ok([String::from_utf8(output.stdout)?.trim().parse()?, LIMIT])
+    Ok([String::from_utf8(output.stdout)?.trim().parse()?])
 }
 
 /// Runs in that process: starts a relay or a reader, gives it a backlog and prints how much more memory it needed

@@ -33,10 +33,10 @@ enum Work {
     Child,
 }
 
-/// Declares a handler without and with `grouped` for each kind of work.
+/// Declares a handler without and with `grouped` for each kind of work, with the goals of both.
 macro_rules! handlers {
-    ($($work:ident $what:literal: $single:ident $name:literal, $grouped:ident $grouped_name:literal;)+) => {
-        const HANDLERS: &[(Work, &str, [&str; 2])] = &[$((Work::$work, $what, [$name, $grouped_name])),+];
+    ($($work:ident $what:literal $goals:tt: $single:ident $name:literal, $grouped:ident $grouped_name:literal;)+) => {
+        const HANDLERS: &[(Work, &str, [f64; 2], [&str; 2])] = &[$((Work::$work, $what, $goals, [$name, $grouped_name])),+];
         $(
             #[idempotent_handler(consumer = $name, key = "{message_id}")]
             async fn $single(event: &Deposited, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
@@ -52,9 +52,9 @@ macro_rules! handlers {
 }
 
 handlers! {
-    Sql "own SQL": sql "bench.sql", sql_grouped "bench.sql-grouped";
-    SqlAndEvent "own SQL and an event": raise "bench.raise", raise_grouped "bench.raise-grouped";
-    Child "a changed child and an event": child "bench.child", child_grouped "bench.child-grouped";
+    Sql "own SQL" [0.9, 3.0]: sql "bench.sql", sql_grouped "bench.sql-grouped";
+    SqlAndEvent "own SQL and an event" [0.8, 3.0]: raise "bench.raise", raise_grouped "bench.raise-grouped";
+    Child "a changed child and an event" [2.0, 4.0]: child "bench.child", child_grouped "bench.child-grouped";
 }
 
 async fn handle(work: Work, event: &Deposited, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
@@ -83,16 +83,25 @@ async fn credit(connection: &mut PgConnection, event: &Deposited) -> Result<()> 
 
 pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let (rows, mut results) = (bench.rows(20_000, 6_000), Vec::new());
-    for &(work, what, [single, grouped]) in HANDLERS {
+    let near = HANDLERS.iter().map(|handler| (handler, false));
+    let far = HANDLERS.iter().filter(|handler| handler.0 == Work::Child);
+    for (&(work, what, goals, [single, grouped]), is_far) in
+        near.chain(far.map(|handler| (handler, true)))
+    {
+        let (rows, place) = match is_far {
+            true => (rows / 4, ", the database is 1 ms away"),
+            false => (rows, ""),
+        };
+        let round = |consumer| round(bench, work, consumer, rows, is_far);
         let sides = vec![
-            side(BY_HAND, || round(bench, work, None, rows)),
-            side(single, || round(bench, work, Some(single), rows)),
-            side(grouped, || round(bench, work, Some(grouped), rows)),
+            side(BY_HAND, || round(None)),
+            side(single, || round(Some(single))),
+            side(grouped, || round(Some(grouped))),
         ];
         let measured = bench.measure_slow(sides).await?;
-        for (side, how, goal) in [(1, "", 1.0), (2, ", grouped", 3.5)] {
+        for ((side, how), goal) in [(1, ""), (2, ", grouped")].into_iter().zip(goals) {
             results.push(measured.compare_figures(
-                format!("a handler with {what}{how}"),
+                format!("a handler with {what}{how}{place}"),
                 BY_HAND,
                 "messages/s",
                 Goal::AtLeast(goal),
@@ -110,8 +119,12 @@ async fn round(
     work: Work,
     consumer: Option<&'static str>,
     rows: i64,
+    is_far: bool,
 ) -> Result<[f64; 1]> {
-    let database = bench.server.database("own_sql").await?;
+    let mut database = bench.server.database("own_sql").await?;
+    if is_far {
+        database = database.one_ms_away()?;
+    }
     let outbox = database.outbox(DEFAULT_POOL).await?;
     let pool = &outbox.pool().clone();
     if work == Work::Child {

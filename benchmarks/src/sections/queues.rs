@@ -124,11 +124,12 @@ async fn beside_backlog(bench: &Bench) -> Result<Vec<Comparison>> {
     let ours = side("ours", || delays(bench, &outbox, rows));
     let measured = bench.measure_slow(vec![ours]).await?;
     stop(app, &outbox).await?;
-    let against = format!("one job of {DURATION} ms, plus {MARGIN} ms");
+    let goal = Goal::OursAtMost((DURATION + MARGIN) as f64);
     let compare = |(index, kind): (usize, &str)| {
-        let what = format!("{kind} delay of a job beside {rows} of another customer");
-        let figures = [(0, index), (0, 2)];
-        measured.compare_figures(what, &against, "ms", Goal::AtMost(1.0), figures)
+        let what = format!(
+            "{kind} delay of a job beside {rows} of another customer, each of {DURATION} ms"
+        );
+        measured.figure(what, "ms", goal, (0, index))
     };
     [(0, "median"), (1, "worst")]
         .into_iter()
@@ -136,8 +137,8 @@ async fn beside_backlog(bench: &Bench) -> Result<Vec<Comparison>> {
         .collect()
 }
 
-/// The median and the worst delay of some newcomers, and their goal, in milliseconds.
-async fn delays(bench: &Bench, outbox: &Outbox<Postgres>, rows: i64) -> Result<[f64; 3]> {
+/// The median and the worst delay of some newcomers, in milliseconds.
+async fn delays(bench: &Bench, outbox: &Outbox<Postgres>, rows: i64) -> Result<[f64; 2]> {
     add_jobs(outbox, rows - number(outbox, PARKED).await?).await?;
     // A job takes its turn only after the earlier events are parked.
     while number(outbox, UNPARKED).await? > 0 {
@@ -157,7 +158,7 @@ async fn delays(bench: &Bench, outbox: &Outbox<Postgres>, rows: i64) -> Result<[
     delays.sort_by(f64::total_cmp);
     let figures = delays.get(delays.len() / 2).zip(delays.last());
     let (&median, &worst) = figures.context("no newcomers")?;
-    Ok([median, worst, (DURATION + MARGIN) as f64])
+    Ok([median, worst])
 }
 
 /// The time from the start of a job's commit to the start of its function.

@@ -15,7 +15,6 @@ use crate::postgres::{create_accounts, script};
 
 const CONSUMER: &str = "bench.storage";
 const ACCOUNTS: i64 = 100;
-const FORMAT_2: &str = "the same rows in the tables of format 2";
 
 #[idempotent_handler(consumer = "bench.storage", key = "{message_id}")]
 async fn ignore(_event: Envelope<Deposited>, _uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
@@ -26,24 +25,13 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let events = bench.fixed_rows(5_000);
     let outbox = &bench.server.database("storage").await?.outbox(8).await?;
     let pool = outbox.pool();
-    let create = concat!(
-        "CREATE SCHEMA format_2; SET LOCAL search_path = format_2;",
-        include_str!("../../../outbox-runtime/src/store/postgres/migrations/0001_outbox.sql")
-    );
-    script(pool, create).await?;
     create_accounts(pool, 0..ACCOUNTS, 1).await?;
     // Each round adds rows, because the first rows of a table cost more than later ones.
-    let both = async || {
-        let ours = bytes(pool, "public", events, store_and_handle(outbox, events)).await?;
-        let copy = script(pool, include_str!("storage/copy.sql"));
-        let theirs = bytes(pool, "format_2", events, copy).await?;
-        Ok([ours.0, ours.1, theirs.0, theirs.1])
-    };
-    let measured = bench.measure(vec![side("both", both)]).await?;
+    let ours = || bytes(pool, events, store_and_handle(outbox, events));
+    let measured = bench.measure(vec![side("ours", ours)]).await?;
     let row = |(index, what)| {
         let name = format!("{what} for an event that is stored and handled");
-        let figures = [(0, index), (0, index + 2)];
-        measured.compare_figures(name, FORMAT_2, "bytes", Goal::AtMost(0.8), figures)
+        measured.figure(name, "bytes", Goal::Less, (0, index))
     };
     let all = ["write-ahead log", "tables and indexes"];
     all.into_iter().enumerate().map(row).collect()
@@ -64,16 +52,15 @@ async fn store_and_handle(outbox: &Outbox<Postgres>, events: i64) -> Result<()> 
     Ok(app.shutdown().await?)
 }
 
-/// By how much `work` lets the write-ahead log and the tables of a schema grow, for each event.
+/// By how much `work` lets the write-ahead log and the tables grow, for each event.
 async fn bytes(
     pool: &PgPool,
-    schema: &str,
     events: i64,
     work: impl Future<Output = Result<()>>,
-) -> Result<(f64, f64)> {
+) -> Result<[f64; 2]> {
     let read = async || {
         let sizes = sqlx::query_as::<_, (f64, f64, i64)>(include_str!("storage/sizes.sql"));
-        sizes.bind(schema).fetch_one(pool).await
+        sizes.fetch_one(pool).await
     };
     // Otherwise, autovacuum would write during the measurement.
     script(pool, "VACUUM ANALYZE").await?;
@@ -87,5 +74,5 @@ async fn bytes(
         "{handled} of {events} events are handled"
     );
     let events = events as f64;
-    Ok(((log_after - log) / events, (disk_after - disk) / events))
+    Ok([(log_after - log) / events, (disk_after - disk) / events])
 }

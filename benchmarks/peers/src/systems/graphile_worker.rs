@@ -61,18 +61,19 @@ impl System for GraphileWorker {
     async fn drain(&self, database: &Database, seen: Arc<Seen>) -> Result<Box<dyn Drain>> {
         let limit = std::env::var("AT_A_TIME").ok().map(|text| text.parse());
         let limit = limit.transpose().context("AT_A_TIME must be a number")?;
-        let worker = WorkerOptions::default()
+        let mut options = WorkerOptions::default()
             .pg_pool(database.pool(CONNECTIONS).await?)
             .schema(SCHEMA)
             .concurrency(limit.unwrap_or(WORKERS))
             .poll_interval(Duration::from_millis(5))
             .local_queue(LocalQueueConfig::default().with_size(limit.unwrap_or(BATCH)))
-            // Its documentation recommends to delete completed jobs together.
-            .complete_job_batch_delay(Duration::from_millis(5))
             .add_extension(Publish(seen))
-            .define_job::<Bench>()
-            .init()
-            .await?;
+            .define_job::<Bench>();
+        // Its documentation recommends to delete completed jobs together. A crash then repeats those too.
+        if std::env::var_os("COMPLETE_AT_ONCE").is_none() {
+            options = options.complete_job_batch_delay(Duration::from_millis(5));
+        }
+        let worker = options.init().await?;
         Ok(Box::new(Running {
             worker: Arc::new(worker),
             running: None,

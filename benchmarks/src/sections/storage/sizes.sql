@@ -1,10 +1,7 @@
--- The end of the write-ahead log, the size of the tables of the schema $1, and the rows of its inbox.
+-- The end of the write-ahead log, the size of the runtime's tables, and the rows of the inbox.
 SELECT
     (pg_current_wal_insert_lsn() - '0/0')::float8,
     sum(pg_total_relation_size(oid))::float8,
-    CASE $1
-        WHEN 'public' THEN (SELECT count(*) FROM public.inbox_message)
-        ELSE (SELECT count(*) FROM format_2.inbox_message)
-    END
+    (SELECT count(*) FROM inbox_message)
 FROM pg_class
-WHERE relkind = 'r' AND relname <> 'accounts' AND relnamespace = $1::text::regnamespace
+WHERE relkind = 'r' AND relname <> 'accounts' AND relnamespace = 'public'::regnamespace

@@ -138,7 +138,9 @@ pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) 
     }
     report.step("the command, for the tutorial", || {
         let mut cargo = workspace.cargo();
+        // With a test, Cargo selects the features of the other parts, and reuses their build.
         cargo.args(["build", "--profile", "test", "--bin", "outbox"]);
+        cargo.args(["--test", "cli"]);
         outcome_of(cargo.args(ALL_PACKAGES))
     })?;
     for folder in [".", "examples/layered", "drivers"] {

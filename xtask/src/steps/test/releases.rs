@@ -100,6 +100,18 @@ const UPGRADE_STEPS: &[[&str; 3]] = &[
         "DeadLetters<Postgres>",
         "DeadLetters",
     ],
+    // `final_failure` also covers the handler after a call with `repeat`.
+    [
+        "book/listings/tests/jobs.rs",
+        r#"is_err());
+        assert_eq!(outbox.dead_letters().count(&ParkedFilter::new()).await?, 1);
+        assert_eq!(statuses(&outbox).await?, ["failed"]);
+        assert_eq!(app.published::<ImportFailed>()?.len(), 0);"#,
+        r#"is_ok());
+        assert_eq!(outbox.dead_letters().count(&ParkedFilter::new()).await?, 0);
+        assert_eq!(statuses(&outbox).await?, ["failed"]);
+        assert_eq!(app.published::<ImportFailed>()?.len(), 1);"#,
+    ],
     // No step for a service: this test never creates its tables, and `begin` reads the stored declaration of tenants.
     [
         "book/listings/tests/guides/personal_data.rs",

@@ -9,8 +9,8 @@ pub struct Order {
 
 type Shop = Outbox<outbox_runtime::__private::sqlx::Sqlite>;
 
-pub async fn sum(outbox: Shop, context: MessageContext, mut sum: i64) -> Result<()> {
-    outbox.execute(context, &1, |order: &mut Order| sum += order.cents).await
+pub async fn sum(outbox: Shop, context: MessageContext, mut sum: Sum) -> Result<()> {
+    outbox.execute(context, &1, |order: &mut Order| sum.add(order)).await
 }
 
 pub async fn place(outbox: Shop, context: MessageContext, mut order: Order) -> Result<()> {
@@ -18,3 +18,12 @@ pub async fn place(outbox: Shop, context: MessageContext, mut order: Order) -> R
 }
 
 fn main() {}
+
+// With a type of `std`, the error would depend on whether `rust-src` is installed.
+pub struct Sum(i64);
+
+impl Sum {
+    fn add(&mut self, order: &Order) {
+        self.0 += order.cents;
+    }
+}

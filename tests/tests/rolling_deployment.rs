@@ -19,29 +19,29 @@ use outbox_tests::{Fixture, TestDatabase, message, on_each_database};
 use outbox_tests::{RunningConsumer as Running, consumer_options as options};
 
 on_each_database!(
-    #[mysql]
+    #[slow(mysql)]
     a_new_consumer_gets_what_the_old_release_receives,
-    #[mysql]
+    #[slow(mysql)]
     a_new_event_type_reaches_its_handler_in_order,
-    #[mysql]
+    #[slow(mysql)]
     a_new_version_is_handled_by_the_new_release,
-    #[mysql]
+    #[slow(mysql)]
     a_version_that_is_published_first_waits_for_its_program,
-    #[mysql]
+    #[slow(mysql)]
     a_new_enum_value_is_handled_by_the_new_release,
-    #[mysql]
+    #[slow(mysql)]
     a_payload_that_no_release_can_decode_is_dead_after_one_attempt_of_each,
     #[mysql]
     a_renamed_function_is_refused_at_startup,
-    #[mysql]
+    #[slow(mysql)]
     another_consumer_name_is_a_new_consumer_and_is_reported,
-    #[mysql]
+    #[slow(mysql)]
     a_removed_consumer_is_forgotten_on_request,
     #[mysql]
     a_consumer_without_an_instance_ends_after_a_week,
-    #[mysql]
+    #[slow(mysql)]
     a_program_of_web_handlers_and_one_of_workers_share_a_group,
-    #[mysql]
+    #[slow(mysql)]
     after_a_rollback_the_messages_wait_for_the_next_release,
     #[mysql]
     a_program_waits_until_the_others_know_its_handlers,
@@ -642,17 +642,21 @@ async fn a_program_waits_until_the_others_know_its_handlers<DB: TestDatabase>(
     running.stop().await.unwrap();
 }
 
-/// Each write waits for the others, and so for longer than a third of the lease.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_busy_database_does_not_stop_a_consumer_on_sqlite() {
-    let service = Service::new(outbox_tests::sqlite().await).await;
-    let mut writers = service.fixture.keep_busy();
-    let short = options()
-        .lease(Duration::from_millis(600))
-        .timers(Timers::default());
-    let running = service.start_with("1", &["prices"], short).await;
-    service.publish(1..=1, price).await;
-    service.handled([("shop.prices", 20)]).await;
-    writers.shutdown().await;
-    running.stop().await.unwrap();
+mod slow {
+    use super::*;
+
+    /// Each write waits for the others, and so for longer than a third of the lease.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn a_busy_database_does_not_stop_a_consumer_on_sqlite() {
+        let service = Service::new(outbox_tests::sqlite().await).await;
+        let mut writers = service.fixture.keep_busy();
+        let short = options()
+            .lease(Duration::from_millis(600))
+            .timers(Timers::default());
+        let running = service.start_with("1", &["prices"], short).await;
+        service.publish(1..=1, price).await;
+        service.handled([("shop.prices", 20)]).await;
+        writers.shutdown().await;
+        running.stop().await.unwrap();
+    }
 }

@@ -38,49 +38,6 @@ async fn join(env: &BrokerEnv<Nats>) -> Member {
     Member::join(&broker, "tracking", &["LampSwitched"]).await
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs NATS and PostgreSQL"]
-async fn no_slot_remains_after_sigterm_or_sigkill_on_nats() {
-    let server = start(Setup::default()).await;
-    let (fixture, env) = (postgres_on(server.url()).await, BrokerEnv::shared());
-    fixture.run_sql(PUBLICATION).await;
-    let mut member = join(&env).await;
-
-    let mut with_url = command(&fixture.url, &relay(&env));
-    let url = fixture.url.replace("postgres@", "postgres:secret@");
-    with_url.env("OUTBOX_WAL_URL", format!("{url}\n"));
-    with_url.env("RUST_LOG", "debug").stderr(Stdio::piped());
-    let mut running = with_url.spawn().unwrap();
-    let mut stderr = running.stderr.take().unwrap();
-    let mut log = Vec::new();
-    let (copied, ()) = tokio::join!(tokio::io::copy(&mut stderr, &mut log), async {
-        assert_publishes(&fixture, &mut member).await;
-        terminate(running).await;
-    });
-    copied.unwrap();
-    let log = String::from_utf8(log).unwrap();
-    assert!(log.contains("follows the write-ahead log"), "{log}");
-    assert!(!log.contains("secret"), "{log}");
-    fixture.wait_for(SLOTS, 0).await;
-
-    let with_flag = format!("{} --wake-from-wal", relay(&env));
-    let mut running = command(&fixture.url, &with_flag).spawn().unwrap();
-    assert_publishes(&fixture, &mut member).await;
-    running.kill().await.unwrap();
-    fixture.wait_for(SLOTS, 0).await;
-
-    // The creation of the slot waits for this transaction.
-    let mut open = fixture.pool.begin().await.unwrap();
-    sqlx::raw_sql(sqlx::AssertSqlSafe(insert_without_schema()))
-        .execute(&mut *open)
-        .await
-        .unwrap();
-    let mut running = command(&fixture.url, &with_flag).spawn().unwrap();
-    fixture.wait_for(SLOTS, 1).await;
-    running.kill().await.unwrap();
-    fixture.wait_for(SLOTS, 0).await;
-}
-
 #[tokio::test]
 async fn invalid_flags_are_refused_without_the_password_on_nats() {
     let relay = "relay --broker nats://127.0.0.1:1 --wal-url";
@@ -165,5 +122,48 @@ mod slow {
             );
             terminate(running).await;
         }
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs NATS and PostgreSQL"]
+    async fn no_slot_remains_after_sigterm_or_sigkill_on_nats() {
+        let server = start(Setup::default()).await;
+        let (fixture, env) = (postgres_on(server.url()).await, BrokerEnv::shared());
+        fixture.run_sql(PUBLICATION).await;
+        let mut member = join(&env).await;
+
+        let mut with_url = command(&fixture.url, &relay(&env));
+        let url = fixture.url.replace("postgres@", "postgres:secret@");
+        with_url.env("OUTBOX_WAL_URL", format!("{url}\n"));
+        with_url.env("RUST_LOG", "debug").stderr(Stdio::piped());
+        let mut running = with_url.spawn().unwrap();
+        let mut stderr = running.stderr.take().unwrap();
+        let mut log = Vec::new();
+        let (copied, ()) = tokio::join!(tokio::io::copy(&mut stderr, &mut log), async {
+            assert_publishes(&fixture, &mut member).await;
+            terminate(running).await;
+        });
+        copied.unwrap();
+        let log = String::from_utf8(log).unwrap();
+        assert!(log.contains("follows the write-ahead log"), "{log}");
+        assert!(!log.contains("secret"), "{log}");
+        fixture.wait_for(SLOTS, 0).await;
+
+        let with_flag = format!("{} --wake-from-wal", relay(&env));
+        let mut running = command(&fixture.url, &with_flag).spawn().unwrap();
+        assert_publishes(&fixture, &mut member).await;
+        running.kill().await.unwrap();
+        fixture.wait_for(SLOTS, 0).await;
+
+        // The creation of the slot waits for this transaction.
+        let mut open = fixture.pool.begin().await.unwrap();
+        sqlx::raw_sql(sqlx::AssertSqlSafe(insert_without_schema()))
+            .execute(&mut *open)
+            .await
+            .unwrap();
+        let mut running = command(&fixture.url, &with_flag).spawn().unwrap();
+        fixture.wait_for(SLOTS, 1).await;
+        running.kill().await.unwrap();
+        fixture.wait_for(SLOTS, 0).await;
     }
 }

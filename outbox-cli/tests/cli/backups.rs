@@ -17,7 +17,7 @@ mod locks {
     use super::*;
 
     on_database_servers!(
-        #[ci(all)]
+        #[mysql]
         the_command_waits_and_blocks_nobody,
     );
 }

@@ -21,7 +21,7 @@ use crate::console::get;
 use crate::rows::{ago, numbers, uuid};
 
 on_each_database!(
-    #[mysql]
+    #[slow(mysql)]
     all_six_readers_agree_on_each_condition,
     an_interrupted_call_without_a_parked_message_needs_no_operator,
 );

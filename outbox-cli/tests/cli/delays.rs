@@ -13,10 +13,12 @@ use crate::command::{CONFIRMED, outbox};
 use crate::parcels::*;
 
 on_each_database!(
+    #[slow]
     retries_count_but_dead_letters_and_pauses_do_not,
     an_early_message_of_a_saga_is_not_late,
     a_consumer_without_an_instance_is_late_if_events_wait,
     a_subscription_that_fails_counts_as_time_without_progress,
+    #[slow]
     samples_are_kept_for_a_day,
 );
 

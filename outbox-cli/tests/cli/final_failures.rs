@@ -12,9 +12,9 @@ use crate::command::{CONFIRMED, assert_fields, outbox};
 use crate::rows::{ago, numbers, uuid};
 
 on_each_database!(
-    #[ci(all)]
+    #[slow(mysql)]
     final_failures_are_shown_with_their_errors_and_are_no_problem,
-    #[mysql]
+    #[slow(mysql)]
     many_discarded_messages_hide_no_final_failure,
     an_emptied_message_is_shown_as_such_and_is_not_requeued,
 );

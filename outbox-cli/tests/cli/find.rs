@@ -14,6 +14,7 @@ use crate::parcels;
 use crate::rows::{ago, numbers, park, uuid};
 
 on_each_database!(
+    #[slow]
     a_process_is_found_by_each_of_its_ids,
     an_event_without_a_correlation_id_is_traced,
     suggested_commands_work_for_any_id,

@@ -20,10 +20,15 @@ on_each_database!(
     a_nul_in_a_header_stops_no_search,
     events_after_the_dry_run_are_not_republished,
     a_dry_run_reports_refused_events,
+    #[slow]
     a_trace_shows_timeouts_and_operators_as_causes,
+    #[slow]
     a_trace_names_what_is_stuck,
+    #[slow]
     a_lost_event_is_found_and_republished,
+    #[slow]
     a_republish_reports_the_events_that_the_consumer_skips,
+    #[slow]
     events_of_another_database_are_counted_in_chunks,
     cycles_long_ids_and_schedules_are_traced,
     the_real_run_searches_what_the_dry_run_left_out

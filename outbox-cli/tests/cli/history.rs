@@ -14,10 +14,11 @@ use crate::parcels::{DEAD, send, start};
 use crate::rows::{ago, park};
 
 on_each_database!(
-    #[ci(all)]
+    #[slow(mysql)]
     each_event_is_shown_with_its_consumers_and_its_process,
-    #[ci(all)]
+    #[mysql]
     each_type_and_each_tenant_has_its_own_history,
+    #[slow]
     the_limit_and_removed_events_are_named,
 );
 
@@ -151,31 +152,6 @@ async fn the_limit_and_removed_events_are_named<DB: TestDatabase>(fixture: Fixtu
     assert!(!young.stdout.contains(REMOVED));
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_longer_history_needs_no_more_statements() {
-    let fixture = outbox_tests::postgres().await;
-    fixture.run_sql(&insert_events("short", 1..=30)).await;
-    fixture.run_sql(&insert_events("long", 1..=300)).await;
-    park(&fixture, "mail", "id > 0").await;
-    let own = "UPDATE outbox_message SET correlation_id = message_id;
-        UPDATE outbox_parked_message SET correlation_id = message_id";
-    fixture.run_sql(own).await;
-    let round_trips = RoundTrips::count(&fixture).await;
-    let mut services = Services::new();
-    services.add(
-        "shop",
-        Outbox::new("test", round_trips.pool.clone()).operations(),
-    );
-    let count = async |id, events| {
-        assert_eq!(services.trace(id).await.histories[0].events.len(), events);
-        round_trips.take()
-    };
-    // The first trace prepares the statements.
-    count("short", 30).await;
-    assert_eq!(count("long", 300).await, count("short", 30).await);
-}
-
 #[domain_event(version = 1, name = "ExportWanted")]
 struct ExportWanted {
     export: i64,
@@ -210,5 +186,34 @@ async fn a_job_is_found_by_the_id_of_its_row() {
         assert_eq!(steps.as_array().unwrap().len(), 1);
         assert_eq!(steps[0]["event"], "ExportWanted");
         assert_eq!(steps[0]["position"], export);
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_longer_history_needs_no_more_statements() {
+        let fixture = outbox_tests::postgres().await;
+        fixture.run_sql(&insert_events("short", 1..=30)).await;
+        fixture.run_sql(&insert_events("long", 1..=300)).await;
+        park(&fixture, "mail", "id > 0").await;
+        let own = "UPDATE outbox_message SET correlation_id = message_id;
+        UPDATE outbox_parked_message SET correlation_id = message_id";
+        fixture.run_sql(own).await;
+        let round_trips = RoundTrips::count(&fixture).await;
+        let mut services = Services::new();
+        services.add(
+            "shop",
+            Outbox::new("test", round_trips.pool.clone()).operations(),
+        );
+        let count = async |id, events| {
+            assert_eq!(services.trace(id).await.histories[0].events.len(), events);
+            round_trips.take()
+        };
+        // The first trace prepares the statements.
+        count("short", 30).await;
+        assert_eq!(count("long", 300).await, count("short", 30).await);
     }
 }

@@ -16,9 +16,9 @@ use crate::command::{assert_fields, outbox};
 use crate::rows::{ago, numbers};
 
 on_each_database!(
-    #[mysql]
+    #[slow(mysql)]
     waiting_jobs_say_so_and_when_they_catch_up,
-    #[ci(all)]
+    #[slow(mysql)]
     an_estimate_needs_similar_jobs_that_have_succeeded,
 );
 

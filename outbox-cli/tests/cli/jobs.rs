@@ -10,6 +10,7 @@ use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use crate::command::{assert_fields, outbox};
 
 on_each_database!(
+    #[slow]
     a_running_job_and_its_queue_are_shown,
     a_failure_event_is_named_and_no_requeue_is_advised,
 );

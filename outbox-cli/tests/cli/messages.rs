@@ -12,6 +12,7 @@ use crate::command::{CONFIRMED, outbox};
 
 on_each_database!(
     a_run_leaves_out_what_aged_or_began_to_fail_after_its_preview,
+    #[slow]
     a_cause_is_found_requeued_and_audited,
     a_run_leaves_out_what_died_after_its_preview,
     a_purge_keeps_inbox_keys_unless_they_are_named,

@@ -5,7 +5,10 @@ use outbox_tests::{Fixture, TestDatabase, on_each_database, sqlite};
 
 use crate::command::{CONFIRMED, assert_fields, outbox};
 
-on_each_database!(the_keys_reach_another_database);
+on_each_database!(
+    #[slow]
+    the_keys_reach_another_database
+);
 
 #[domain_event(version = 1)]
 struct LetterWanted {}

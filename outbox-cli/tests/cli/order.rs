@@ -4,7 +4,10 @@ use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::command::{CONFIRMED, outbox, outbox_with_input};
 
-on_each_database!(the_proposed_repair_keeps_the_order_and_warns_about_passed_events);
+on_each_database!(
+    #[slow]
+    the_proposed_repair_keeps_the_order_and_warns_about_passed_events
+);
 
 async fn the_proposed_repair_keeps_the_order_and_warns_about_passed_events<DB: TestDatabase>(
     shop: Fixture<DB>,

@@ -7,7 +7,7 @@ use sqlx::Postgres;
 use crate::command::{CONFIRMED, outbox, with_parameter};
 
 on_each_database!(
-    #[ci(all)]
+    #[slow(mysql)]
     a_forgotten_prefix_is_named
 );
 
@@ -53,35 +53,6 @@ async fn assert_second_outbox(database: &str, parts: &[&str]) {
         assert_eq!(found.count(), 1, "{report}");
     }
     outbox(database, "messages list").await.check(0, parts);
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_forgotten_schema_is_named() {
-    for name in ["shop=", ""] {
-        let (_pool, url) = shop_in("messaging").await;
-        let database = format!("{name}{url}");
-        assert_second_outbox(&database, &["schema messaging", SCHEMA]).await;
-        #[cfg(feature = "console")]
-        assert!(
-            crate::console::overview(&database)
-                .await
-                .contains("outbox_schema=messaging")
-        );
-        let right = with_parameter(&database, "outbox_schema=messaging");
-        let output = outbox(&right, "status").await;
-        assert!(!output.check(2, &["1 pending"]).stdout.contains("schema"));
-    }
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_superfluous_schema_is_named() {
-    for name in ["shop=", ""] {
-        let (_pool, url) = shop_in("public").await;
-        let database = with_parameter(&format!("{name}{url}"), "outbox_schema=messaging");
-        assert_second_outbox(&database, &["`outbox_schema=public`"]).await;
-    }
 }
 
 #[cfg(feature = "mysql")]
@@ -186,4 +157,37 @@ async fn a_schema_that_the_role_may_not_read_is_named_without_an_alarm() {
     outbox(&database, "status")
         .await
         .check(0, &["can't be read", SCHEMA]);
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_forgotten_schema_is_named() {
+        for name in ["shop=", ""] {
+            let (_pool, url) = shop_in("messaging").await;
+            let database = format!("{name}{url}");
+            assert_second_outbox(&database, &["schema messaging", SCHEMA]).await;
+            #[cfg(feature = "console")]
+            assert!(
+                crate::console::overview(&database)
+                    .await
+                    .contains("outbox_schema=messaging")
+            );
+            let right = with_parameter(&database, "outbox_schema=messaging");
+            let output = outbox(&right, "status").await;
+            assert!(!output.check(2, &["1 pending"]).stdout.contains("schema"));
+        }
+    }
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_superfluous_schema_is_named() {
+        for name in ["shop=", ""] {
+            let (_pool, url) = shop_in("public").await;
+            let database = with_parameter(&format!("{name}{url}"), "outbox_schema=messaging");
+            assert_second_outbox(&database, &["`outbox_schema=public`"]).await;
+        }
+    }
 }

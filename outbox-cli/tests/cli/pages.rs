@@ -54,29 +54,6 @@ fn code(page: &str) -> Vec<&str> {
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn each_url_finds_the_tables() {
-    let fixture = postgres_with_schema(&postgres_url()).await;
-    let (mut count, mut wrong) = (0, Vec::new());
-    for (path, page) in PAGES.into_iter().flat_map(pages) {
-        for url in urls(&page) {
-            // The address and TLS are those of the test's server.
-            let parameters = url
-                .split(['?', '&'])
-                .skip(1)
-                .filter(|one| one.starts_with("outbox_"));
-            let own = parameters.fold(fixture.url.clone(), |url, one| with_parameter(&url, one));
-            if outbox(&own, "messages list").await.code != 0 {
-                wrong.push(format!("{path}: {url}"));
-            }
-            count += 1;
-        }
-    }
-    assert!(count > 10, "only {count} URLs were found");
-    assert_eq!(wrong, [""; 0], "add `outbox_schema=messaging`");
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
 async fn sql_names_the_schema_of_each_table() {
     let fixture = postgres_with_schema(&postgres_url()).await;
     let tables =
@@ -107,4 +84,32 @@ async fn sql_names_the_schema_of_each_table() {
     }
     assert!(count > 10, "only {count} names were found");
     assert_eq!(wrong, [""; 0], "write `messaging.` before each name");
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn each_url_finds_the_tables() {
+        let fixture = postgres_with_schema(&postgres_url()).await;
+        let (mut count, mut wrong) = (0, Vec::new());
+        for (path, page) in PAGES.into_iter().flat_map(pages) {
+            for url in urls(&page) {
+                // The address and TLS are those of the test's server.
+                let parameters = url
+                    .split(['?', '&'])
+                    .skip(1)
+                    .filter(|one| one.starts_with("outbox_"));
+                let own =
+                    parameters.fold(fixture.url.clone(), |url, one| with_parameter(&url, one));
+                if outbox(&own, "messages list").await.code != 0 {
+                    wrong.push(format!("{path}: {url}"));
+                }
+                count += 1;
+            }
+        }
+        assert!(count > 10, "only {count} URLs were found");
+        assert_eq!(wrong, [""; 0], "add `outbox_schema=messaging`");
+    }
 }

@@ -12,7 +12,9 @@ use outbox_tests::{Fixture, TestDatabase, consumer_options, on_each_database};
 use crate::command::{CONFIRMED, assert_fields, outbox, outbox_with_input};
 
 on_each_database!(
+    #[slow]
     a_pause_is_shown_until_the_consumer_is_resumed,
+    #[slow]
     a_pause_that_an_instance_does_not_confirm_is_no_success
 );
 

@@ -15,10 +15,11 @@ use crate::parcels::{self, Gate, send};
 use crate::rows::{ago, park};
 
 on_each_database!(
-    #[mysql]
+    #[slow(mysql)]
     jobs_are_in_progress_while_they_have_a_worker,
-    #[ci(all)]
+    #[slow(mysql)]
     a_lane_is_stuck_unless_its_first_message_has_its_turn,
+    #[slow]
     a_handler_explains_only_later_events_of_its_consumer,
     #[mysql]
     a_cancelled_job_is_neither_handled_nor_stuck,

@@ -14,7 +14,7 @@ use crate::command::{assert_fields, outbox};
 use crate::rows::{ago, numbers};
 
 on_each_database!(
-    #[ci(all)]
+    #[slow(mysql)]
     a_customer_behind_its_own_limit_pages_nobody_and_hides_no_other,
     a_queue_behind_its_rate_limit_pages_nobody,
     one_failing_customer_postpones_no_other,

@@ -12,8 +12,10 @@ use crate::command::{CONFIRMED, outbox, outbox_with_input};
 use crate::hints::expect_step;
 
 on_each_database!(
+    #[slow]
     a_saga_changes_only_with_a_reason_and_a_confirmation,
     a_saga_shows_its_dead_compensation_in_any_database_and_its_pivot,
+    #[slow]
     an_unknown_call_is_settled
 );
 

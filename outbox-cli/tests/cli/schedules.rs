@@ -12,7 +12,7 @@ use crate::rows::ago;
 on_each_database!(
     #[ci(all)]
     a_schedule_is_listed_and_raised,
-    #[ci(all)]
+    #[slow(mysql)]
     a_stopped_schedule_is_reported_until_it_or_its_handler_ends
 );
 

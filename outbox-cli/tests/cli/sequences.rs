@@ -7,6 +7,7 @@ use outbox_tests::{Fixture, TestDatabase, bank, on_each_database};
 use crate::command::{CONFIRMED, assert_fields, outbox};
 
 on_each_database!(
+    #[slow]
     a_gap_is_listed_and_passed,
     a_republish_for_a_stream_that_waits_suggests_no_skipping
 );

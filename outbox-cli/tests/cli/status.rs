@@ -31,7 +31,7 @@ on_each_database!(
     watch_survives_errors_and_ends_with_its_reader,
     #[ci(all)]
     an_incident_is_critical_until_it_is_resolved,
-    #[ci(all)]
+    #[slow(mysql)]
     check_finds_a_damaged_schema_and_a_wrong_clock
 );
 outbox_tests::behind_pooler!(dead_letters_unknown_calls_and_overdue_sagas_are_warnings);

@@ -11,9 +11,9 @@ use crate::parcels::DEAD;
 use crate::rows::park;
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     failed_messages_are_shown_and_selected_by_tenant,
-    #[ci(all)]
+    #[mysql]
     the_schedules_of_one_tenant_end,
 );
 

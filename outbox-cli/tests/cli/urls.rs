@@ -68,28 +68,32 @@ async fn migrate_creates_no_second_outbox() {
         .check(0, &["`schema` has no effect", "Applied"]);
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn system_certificates_verify_the_server_and_their_problems_are_named() {
-    let server = Server::start_with(Kind::Postgres, Setup::default().tls(true)).unwrap();
-    let url = with_parameter(server.url(), "sslrootcert=system");
-    let mut trusting = command(&url, "migrate");
-    let output = trusting
-        .env("SSL_CERT_FILE", server.ca().unwrap())
-        .output()
-        .await
-        .unwrap();
-    assert!(
-        output.status.success() && output.stderr.is_empty(),
-        "{output:?}"
-    );
-    outbox(&url, "status")
-        .await
-        .check(2, &["UnknownIssuer", "`sslrootcert=FILE`"]);
-    outbox(&format!("{url}&sslmode=require"), "status")
-        .await
-        .check(0, &["`sslrootcert` has no effect"]);
-    outbox(&format!("{url}.pem&sslmode=verify-full"), "status")
-        .await
-        .check(2, &["of `sslrootcert`, system.pem"]);
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn system_certificates_verify_the_server_and_their_problems_are_named() {
+        let server = Server::start_with(Kind::Postgres, Setup::default().tls(true)).unwrap();
+        let url = with_parameter(server.url(), "sslrootcert=system");
+        let mut trusting = command(&url, "migrate");
+        let output = trusting
+            .env("SSL_CERT_FILE", server.ca().unwrap())
+            .output()
+            .await
+            .unwrap();
+        assert!(
+            output.status.success() && output.stderr.is_empty(),
+            "{output:?}"
+        );
+        outbox(&url, "status")
+            .await
+            .check(2, &["UnknownIssuer", "`sslrootcert=FILE`"]);
+        outbox(&format!("{url}&sslmode=require"), "status")
+            .await
+            .check(0, &["`sslrootcert` has no effect"]);
+        outbox(&format!("{url}.pem&sslmode=verify-full"), "status")
+            .await
+            .check(2, &["of `sslrootcert`, system.pem"]);
+    }
 }

@@ -7,10 +7,14 @@ use crate::command::{CONFIRMED, outbox};
 use crate::parcels::*;
 
 on_each_database!(
+    #[slow]
     a_trace_covers_all_processes_of_an_aggregate,
+    #[slow]
     a_saga_is_stuck_after_the_discard_of_its_request,
     a_dry_run_shows_each_error_and_each_call,
+    #[slow]
     a_call_in_automatic_retry_needs_no_operator,
+    #[slow]
     an_id_from_the_log_names_a_message_and_its_event,
 );
 

@@ -10,7 +10,7 @@ use crate::shop::*;
 use crate::{KeyDatabase, note, printed, read};
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     with_an_empty_key_store_no_handler_commits,
     #[ci(all)]
     a_legacy_value_is_read_until_the_erasure_and_never_stored,

@@ -22,7 +22,7 @@ on_each_database!(
     the_inbox_of_another_service_shows_the_passed_events,
     #[ci(all)]
     odd_headers_are_republished_with_their_values,
-    #[ci(all)]
+    #[slow(mysql)]
     no_odd_row_stops_a_repair,
 );
 

@@ -13,6 +13,7 @@ use outbox_tests::{Fixture, on_each_database};
 on_each_database!(
     all_events_are_handled_and_returned,
     events_arrive_twice_and_too_early,
+    #[slow]
     a_handler_that_keeps_failing_fails_the_test,
     time_passes_for_scheduled_events_and_retries,
     a_handler_crashes_once_at_each_step,

@@ -7,6 +7,7 @@ use super::*;
 on_each_database!(
     #[ci(all)]
     the_status_counts_the_backlog_of_each_consumer,
+    #[slow]
     withdrawn_messages_wait_for_no_permit,
     an_invalid_row_in_a_backlog_is_one_dead_letter,
 );
@@ -19,33 +20,6 @@ async fn positions<DB: TestDatabase>(shop: &Shop<DB>) -> Vec<(i64, i64)> {
         position(IMPORTS).zip(position(TOTALS))
     };
     shop.stored().await.into_iter().filter_map(both).collect()
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn equally_slow_consumers_read_together_until_one_is_faster() {
-    let mut shop = Shop::new(postgres().await);
-    shop.options = shop.options.without_shared_commits().batch_size(1);
-    shop.paces.imports.close();
-    shop.paces.millis[0].store(200, SeqCst);
-    shop.paces.millis[1].store(200, SeqCst);
-    shop.commit(2 * ROWS, 20).await;
-    let instance = shop.start(&ALL);
-    eventually!(shop.lacking(INVOICES).await == 0);
-    eventually!(shop.lacking(IMPORTS).await < 2 * ROWS as usize - 40);
-    let together = positions(&shop).await;
-    assert!(!together.is_empty());
-    assert!(together.iter().all(|(one, other)| one == other));
-
-    // The import becomes even slower, so that the test does not depend on how many events the means have seen.
-    shop.paces.millis[0].store(500, SeqCst);
-    shop.paces.millis[1].store(0, SeqCst);
-    // With a common reader, `totals` leads by at most one event of each account. The import leaves it only one slot, so
-    // its whole backlog would take minutes on a busy machine.
-    let lead = 3 * ACCOUNTS as usize;
-    eventually!(shop.lacking(TOTALS).await + lead < shop.lacking(IMPORTS).await);
-    shop.finish().await;
-    instance.stop().await.unwrap();
 }
 
 async fn the_status_counts_the_backlog_of_each_consumer<DB: TestDatabase>(fixture: Fixture<DB>) {
@@ -125,4 +99,35 @@ async fn an_invalid_row_in_a_backlog_is_one_dead_letter<DB: TestDatabase>(fixtur
     instance.stop().await.unwrap();
     let dead = "SELECT count(*) FROM outbox_parked WHERE state = 'dead'";
     assert_eq!(shop.fixture.number(dead).await, 1);
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn equally_slow_consumers_read_together_until_one_is_faster() {
+        let mut shop = Shop::new(postgres().await);
+        shop.options = shop.options.without_shared_commits().batch_size(1);
+        shop.paces.imports.close();
+        shop.paces.millis[0].store(200, SeqCst);
+        shop.paces.millis[1].store(200, SeqCst);
+        shop.commit(2 * ROWS, 20).await;
+        let instance = shop.start(&ALL);
+        eventually!(shop.lacking(INVOICES).await == 0);
+        eventually!(shop.lacking(IMPORTS).await < 2 * ROWS as usize - 40);
+        let together = positions(&shop).await;
+        assert!(!together.is_empty());
+        assert!(together.iter().all(|(one, other)| one == other));
+
+        // The import becomes even slower, so that the test does not depend on how many events the means have seen.
+        shop.paces.millis[0].store(500, SeqCst);
+        shop.paces.millis[1].store(0, SeqCst);
+        // With a common reader, `totals` leads by at most one event of each account. The import leaves it only one slot, so
+        // its whole backlog would take minutes on a busy machine.
+        let lead = 3 * ACCOUNTS as usize;
+        eventually!(shop.lacking(TOTALS).await + lead < shop.lacking(IMPORTS).await);
+        shop.finish().await;
+        instance.stop().await.unwrap();
+    }
 }

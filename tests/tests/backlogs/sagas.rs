@@ -5,9 +5,11 @@ use outbox_tests::on_each_database;
 use super::*;
 
 on_each_database!(
-    #[mysql]
+    #[slow(mysql)]
     a_timeout_passes_the_backlog_of_another_consumer,
+    #[slow]
     a_timeout_waits_for_the_backlog_of_its_saga,
+    #[slow]
     a_timeout_waits_for_its_backlog_in_another_outbox,
 );
 

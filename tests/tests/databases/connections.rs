@@ -154,43 +154,47 @@ async fn connections_that_go_silent_are_replaced() {
     assert_each_filed_once(&fixture, 3).await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn read_only_connections_end_the_readiness_and_are_replaced() {
-    let fixture = postgres().await;
-    let (outbox, running) = start(&fixture, &fixture.url, quick()).await;
-    let health = running.health();
-    let mut admin = PgConnection::connect(&fixture.url).await.unwrap();
-    let name = fixture.texts("SELECT current_database()::text").await;
-    let database = format!("ALTER DATABASE {}", name.concat());
+mod slow {
+    use super::*;
 
-    // Like a connection to a standby, each new one stays read-only as long as it is open.
-    let read_only = format!("{database} SET default_transaction_read_only = on");
-    run_sql(&mut admin, &read_only).await;
-    let end_sessions = format!("SELECT pg_terminate_backend(pid) FROM {SESSIONS}");
-    run_sql(&mut admin, &end_sessions).await;
-    eventually!(
-        {
-            let readiness = health.readiness();
-            !readiness.is_ready() && readiness.to_string().contains("read-only")
-        },
-        "{}",
-        health.readiness()
-    );
-    assert!(ring(&outbox).await.is_err());
-    assert!(health.liveness().is_alive());
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn read_only_connections_end_the_readiness_and_are_replaced() {
+        let fixture = postgres().await;
+        let (outbox, running) = start(&fixture, &fixture.url, quick()).await;
+        let health = running.health();
+        let mut admin = PgConnection::connect(&fixture.url).await.unwrap();
+        let name = fixture.texts("SELECT current_database()::text").await;
+        let database = format!("ALTER DATABASE {}", name.concat());
 
-    let mut all = Vec::new();
-    for _ in 0..POOL_SIZE {
-        all.push(outbox.pool().acquire().await.unwrap());
+        // Like a connection to a standby, each new one stays read-only as long as it is open.
+        let read_only = format!("{database} SET default_transaction_read_only = on");
+        run_sql(&mut admin, &read_only).await;
+        let end_sessions = format!("SELECT pg_terminate_backend(pid) FROM {SESSIONS}");
+        run_sql(&mut admin, &end_sessions).await;
+        eventually!(
+            {
+                let readiness = health.readiness();
+                !readiness.is_ready() && readiness.to_string().contains("read-only")
+            },
+            "{}",
+            health.readiness()
+        );
+        assert!(ring(&outbox).await.is_err());
+        assert!(health.liveness().is_alive());
+
+        let mut all = Vec::new();
+        for _ in 0..POOL_SIZE {
+            all.push(outbox.pool().acquire().await.unwrap());
+        }
+        run_sql(&mut admin, &format!("{database} RESET ALL")).await;
+        drop(all);
+        eventually!(health.readiness().is_ready(), "{}", health.readiness());
+        for note in 1..=8 {
+            take_note(&outbox, note).await;
+        }
+        wait_for_filed(&fixture, 8).await;
+        running.shutdown().await.unwrap();
+        assert_each_filed_once(&fixture, 8).await;
     }
-    run_sql(&mut admin, &format!("{database} RESET ALL")).await;
-    drop(all);
-    eventually!(health.readiness().is_ready(), "{}", health.readiness());
-    for note in 1..=8 {
-        take_note(&outbox, note).await;
-    }
-    wait_for_filed(&fixture, 8).await;
-    running.shutdown().await.unwrap();
-    assert_each_filed_once(&fixture, 8).await;
 }

@@ -48,74 +48,6 @@ async fn a_login_with_a_default_role_ends_a_timed_out_statement_and_follows_the_
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
-async fn an_app_runs_without_the_functions_for_the_position_of_the_log() {
-    let (_server, fixture) = start_prepared(Setup::default()).await;
-    create_notes(&fixture).await;
-    fixture
-        .run_sql("SELECT pg_create_logical_replication_slot('debezium', 'pgoutput')")
-        .await;
-    let outbox = with_default_role(&fixture).await;
-    let debezium = || {
-        app(&outbox)
-            .published_by_debezium("debezium")
-            .without_consumers()
-            .start()
-    };
-    fixture
-        .run_sql("REVOKE USAGE ON LANGUAGE plpgsql FROM PUBLIC")
-        .await;
-    debezium().await.unwrap().shutdown().await.unwrap();
-    let hide = "GRANT USAGE ON LANGUAGE plpgsql TO PUBLIC; ALTER FUNCTION pg_walfile_name RENAME TO hidden;
-        REVOKE EXECUTE ON FUNCTION pg_current_wal_insert_lsn FROM PUBLIC";
-    fixture.run_sql(hide).await;
-    let running = debezium().await.unwrap();
-    take_note(&outbox, 1).await;
-    eventually!({
-        fixture
-            .run_sql(
-                "SELECT count(*) FROM pg_logical_slot_get_binary_changes(
-            'debezium', NULL, NULL, 'proto_version', '1', 'publication_names', 'outbox_wake')",
-            )
-            .await;
-        fixture
-            .number("SELECT min(position) FROM outbox_shard")
-            .await
-            == 1
-    });
-    running.shutdown().await.unwrap();
-
-    fixture
-        .run_sql(
-            "REVOKE EXECUTE ON FUNCTION pg_current_wal_lsn, pg_current_wal_flush_lsn FROM PUBLIC",
-        )
-        .await;
-    let running = debezium().await.unwrap();
-    reason_with(
-        &running.health(),
-        "allow the role to call `pg_current_wal_lsn`",
-    )
-    .await;
-    running.shutdown().await.unwrap();
-
-    // The service leaves Debezium.
-    fixture.run_sql("DELETE FROM outbox_broker").await;
-    let app = app(&outbox)
-        .broker(InProcessBroker::new())
-        .relay_options(quick());
-    let running = app
-        .consumer_options(consumer_options())
-        .start()
-        .await
-        .unwrap();
-    take_note(&outbox, 2).await;
-    wait_for_filed(&fixture, 1).await;
-    let identity = "SELECT count(*) FROM outbox_incident WHERE last_seen = 'inbox_message'::regclass::oid || ' '";
-    fixture.wait_for(identity, 1).await;
-    running.shutdown().await.unwrap();
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
 async fn other_engines_are_refused_by_name() {
     let fixture = postgres().await;
     fixture
@@ -212,4 +144,76 @@ async fn the_check_names_the_schema_that_has_the_tables() {
     fixture.run_sql("ALTER SCHEMA public RENAME TO shop").await;
     let [_, remedy] = findings(&fixture.outbox, "other_schema").await.remove(0);
     assert!(remedy.contains("`outbox_schema=shop`"), "{remedy}");
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn an_app_runs_without_the_functions_for_the_position_of_the_log() {
+        let (_server, fixture) = start_prepared(Setup::default()).await;
+        create_notes(&fixture).await;
+        fixture
+            .run_sql("SELECT pg_create_logical_replication_slot('debezium', 'pgoutput')")
+            .await;
+        let outbox = with_default_role(&fixture).await;
+        let debezium = || {
+            app(&outbox)
+                .published_by_debezium("debezium")
+                .without_consumers()
+                .start()
+        };
+        fixture
+            .run_sql("REVOKE USAGE ON LANGUAGE plpgsql FROM PUBLIC")
+            .await;
+        debezium().await.unwrap().shutdown().await.unwrap();
+        let hide = "GRANT USAGE ON LANGUAGE plpgsql TO PUBLIC; ALTER FUNCTION pg_walfile_name RENAME TO hidden;
+        REVOKE EXECUTE ON FUNCTION pg_current_wal_insert_lsn FROM PUBLIC";
+        fixture.run_sql(hide).await;
+        let running = debezium().await.unwrap();
+        take_note(&outbox, 1).await;
+        eventually!({
+            fixture
+                .run_sql(
+                    "SELECT count(*) FROM pg_logical_slot_get_binary_changes(
+            'debezium', NULL, NULL, 'proto_version', '1', 'publication_names', 'outbox_wake')",
+                )
+                .await;
+            fixture
+                .number("SELECT min(position) FROM outbox_shard")
+                .await
+                == 1
+        });
+        running.shutdown().await.unwrap();
+
+        fixture
+        .run_sql(
+            "REVOKE EXECUTE ON FUNCTION pg_current_wal_lsn, pg_current_wal_flush_lsn FROM PUBLIC",
+        )
+        .await;
+        let running = debezium().await.unwrap();
+        reason_with(
+            &running.health(),
+            "allow the role to call `pg_current_wal_lsn`",
+        )
+        .await;
+        running.shutdown().await.unwrap();
+
+        // The service leaves Debezium.
+        fixture.run_sql("DELETE FROM outbox_broker").await;
+        let app = app(&outbox)
+            .broker(InProcessBroker::new())
+            .relay_options(quick());
+        let running = app
+            .consumer_options(consumer_options())
+            .start()
+            .await
+            .unwrap();
+        take_note(&outbox, 2).await;
+        wait_for_filed(&fixture, 1).await;
+        let identity = "SELECT count(*) FROM outbox_incident WHERE last_seen = 'inbox_message'::regclass::oid || ' '";
+        fixture.wait_for(identity, 1).await;
+        running.shutdown().await.unwrap();
+    }
 }

@@ -26,7 +26,7 @@ mod locks {
     on_database_servers!(
         #[ci(all)]
         a_migration_waits_for_a_backup_and_stops_nobody,
-        #[ci(all)]
+        #[mysql]
         new_columns_wait_for_a_backup_and_for_a_long_handler,
     );
 }

@@ -62,36 +62,40 @@ async fn the_relay_listens_for_the_table_that_a_hook_of_the_pool_selects() {
     fixture.wait_for(&own, 1).await;
 }
 
-#[cfg(feature = "brokers")]
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn a_listening_connection_that_goes_silent_alone_is_replaced() {
-    let fixture = postgres().await;
-    let proxy = outbox_tests::brokers::Proxy::start(&fixture.url).await;
-    let outbox = Outbox::new(
-        "test",
-        PgPoolOptions::new().connect(&proxy.url).await.unwrap(),
-    );
-    let options = crate::log_tailing::support::without_polling();
-    let publisher = RecordingPublisher::new();
-    let _relay = RunningRelay::start_with(&outbox, &publisher, options);
-    let count = format!("SELECT count(*) {LISTENERS} AND state = 'idle'");
-    fixture.wait_for(&count, 1).await;
-    let first = fixture
-        .number(&format!("SELECT client_port::bigint {LISTENERS}"))
-        .await;
-    proxy.silence_ports(|port| i64::from(port) == first);
-    fixture
-        .wait_for(&format!("{count} AND client_port <> {first}"), 1)
-        .await;
-    fixture.run_sql(&insert_events("a", [1])).await;
-    fixture
-        .run_sql(
-            LISTING
-                .lines()
-                .find(|line| !line.starts_with("--"))
-                .unwrap(),
-        )
-        .await;
-    publisher.wait_for(1).await;
+mod slow {
+    use super::*;
+
+    #[cfg(feature = "brokers")]
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_listening_connection_that_goes_silent_alone_is_replaced() {
+        let fixture = postgres().await;
+        let proxy = outbox_tests::brokers::Proxy::start(&fixture.url).await;
+        let outbox = Outbox::new(
+            "test",
+            PgPoolOptions::new().connect(&proxy.url).await.unwrap(),
+        );
+        let options = crate::log_tailing::support::without_polling();
+        let publisher = RecordingPublisher::new();
+        let _relay = RunningRelay::start_with(&outbox, &publisher, options);
+        let count = format!("SELECT count(*) {LISTENERS} AND state = 'idle'");
+        fixture.wait_for(&count, 1).await;
+        let first = fixture
+            .number(&format!("SELECT client_port::bigint {LISTENERS}"))
+            .await;
+        proxy.silence_ports(|port| i64::from(port) == first);
+        fixture
+            .wait_for(&format!("{count} AND client_port <> {first}"), 1)
+            .await;
+        fixture.run_sql(&insert_events("a", [1])).await;
+        fixture
+            .run_sql(
+                LISTING
+                    .lines()
+                    .find(|line| !line.starts_with("--"))
+                    .unwrap(),
+            )
+            .await;
+        publisher.wait_for(1).await;
+    }
 }

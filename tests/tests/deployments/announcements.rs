@@ -10,7 +10,10 @@ use outbox_tests::{Fixture, Log, consumer_options, on_each_database};
 use crate::program::{BILLING, SHOP, selection};
 use crate::site::{Site, SiteDb, note, start, stop};
 
-on_each_database!(an_old_worker_keeps_the_events_of_a_new_release);
+on_each_database!(
+    #[slow]
+    an_old_worker_keeps_the_events_of_a_new_release
+);
 
 const HANDLERS: &str = "SELECT count(*) FROM inbox_consumer WHERE ended_at IS NULL";
 

@@ -78,16 +78,6 @@ async fn play_a_day(events_per_hour: u32) {
     assert_eq!(Vec::from_iter(text.lines().filter(is_warning)), [""; 0]);
 }
 
-#[tokio::test]
-async fn an_idle_day_has_no_warning_and_keeps_its_batches() {
-    play_a_day(0).await;
-}
-
-#[tokio::test]
-async fn a_busy_day_has_no_warning_and_keeps_its_batches() {
-    play_a_day(100).await;
-}
-
 /// Releases up to 0.1.13 leave one after each pass.
 async fn an_expired_lease_of_retention_is_no_crash<DB: SiteDb>(fixture: Fixture<DB>) {
     let (site, largest) = (Site::new(fixture).await, Largest::default());
@@ -98,4 +88,18 @@ async fn an_expired_lease_of_retention_is_no_crash<DB: SiteDb>(fixture: Fixture<
     book(shop, 0..200).await;
     eventually!(worker.counts().consumers.handled == 200);
     assert!(largest.load(Ordering::SeqCst) > 1);
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn an_idle_day_has_no_warning_and_keeps_its_batches() {
+        play_a_day(0).await;
+    }
+
+    #[tokio::test]
+    async fn a_busy_day_has_no_warning_and_keeps_its_batches() {
+        play_a_day(100).await;
+    }
 }

@@ -9,11 +9,13 @@ use crate::program::SHOP;
 use crate::site::{Site, SiteDb, start};
 
 on_each_database!(
-    #[ci(all)]
+    #[slow(mysql)]
     the_new_workers_run_each_skipped_job_once,
+    #[slow]
     a_writer_without_the_handler_loses_no_job_of_a_new_type,
-    #[ci(all)]
+    #[slow(mysql)]
     a_skipped_event_behind_a_later_one_is_a_dead_letter,
+    #[slow]
     a_handler_starts_at_the_present_after_an_app_or_a_week,
 );
 

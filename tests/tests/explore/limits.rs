@@ -26,14 +26,6 @@ async fn it_needs_a_handler_a_result_and_an_empty_database() {
 }
 
 #[tokio::test]
-async fn only_a_sample_can_end_at_the_bound() {
-    let bounded = |faults| payment::<Sqlite>("receipt").max_faults(faults);
-    fails_with(bounded(1), "only 1 of 5 faults were tested").await;
-    fails_with(bounded(0).sample(7), "only 0 of 5 faults were tested").await;
-    assert_eq!(bounded(1).sample(7).await.unwrap(), 1);
-}
-
-#[tokio::test]
 async fn a_scenario_can_return_the_error_of_anyhow() {
     async fn named() -> anyhow::Result<TestApp<Sqlite>> {
         Err(anyhow::anyhow!("no room").context("booking"))
@@ -51,19 +43,6 @@ async fn a_scenario_can_return_the_error_of_anyhow() {
         "the scenario fails without a fault: the pool is open",
     )
     .await;
-}
-
-/// The dead letter has the same cause as the log.
-#[tokio::test]
-async fn a_simulated_crash_is_not_reported_as_a_panic() {
-    let exploration = TestApp::<Sqlite>::explore(async || {
-        let options = ConsumerOptions::new().retry(RetryPolicy::new().max_attempts(1));
-        let app = app(new_outbox().await, "receipt").consumer_options(options);
-        pay(TestApp::start(app).await?).await
-    });
-    let error = exploration.await.unwrap_err().to_string();
-    assert!(error.contains("a test simulates a crash here"), "{error}");
-    assert!(!error.contains("panicked"), "{error}");
 }
 
 mod slow {
@@ -118,5 +97,26 @@ mod slow {
         )
         .await;
         assert_eq!(explore(true).await.unwrap(), 10);
+    }
+
+    /// The dead letter has the same cause as the log.
+    #[tokio::test]
+    async fn a_simulated_crash_is_not_reported_as_a_panic() {
+        let exploration = TestApp::<Sqlite>::explore(async || {
+            let options = ConsumerOptions::new().retry(RetryPolicy::new().max_attempts(1));
+            let app = app(new_outbox().await, "receipt").consumer_options(options);
+            pay(TestApp::start(app).await?).await
+        });
+        let error = exploration.await.unwrap_err().to_string();
+        assert!(error.contains("a test simulates a crash here"), "{error}");
+        assert!(!error.contains("panicked"), "{error}");
+    }
+
+    #[tokio::test]
+    async fn only_a_sample_can_end_at_the_bound() {
+        let bounded = |faults| payment::<Sqlite>("receipt").max_faults(faults);
+        fails_with(bounded(1), "only 1 of 5 faults were tested").await;
+        fails_with(bounded(0).sample(7), "only 0 of 5 faults were tested").await;
+        assert_eq!(bounded(1).sample(7).await.unwrap(), 1);
     }
 }

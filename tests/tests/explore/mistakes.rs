@@ -9,13 +9,13 @@ use sqlx::Sqlite;
 use crate::hotel::*;
 
 on_each_database!(
-    #[ci(sqlite)]
+    #[slow]
     a_refund_overtakes_its_charge,
-    #[ci(sqlite, postgres)]
+    #[slow]
     a_key_with_a_time_books_twice,
     #[slow]
     one_consumer_keeps_the_order,
-    #[ci(sqlite)]
+    #[slow]
     generated_ids_and_times_are_no_difference,
 );
 
@@ -48,12 +48,6 @@ fn mails(prefix: &'static str) -> Exploration<'static> {
         app.observe("mails", mails.0.load(Ordering::SeqCst));
         Ok(app)
     })
-}
-
-#[tokio::test]
-async fn a_crash_repeats_a_mail() {
-    let story = "if `mail` crashes after step 1 of `Paid`, `mails` is 2 instead of 1";
-    fails_with(mails("mail"), story).await;
 }
 
 mod slow {
@@ -117,5 +111,11 @@ mod slow {
         });
         let story = "if `two.refund` runs before `two.charge`, the scenario fails: the guest pays";
         fails_with(exploration, story).await;
+    }
+
+    #[tokio::test]
+    async fn a_crash_repeats_a_mail() {
+        let story = "if `mail` crashes after step 1 of `Paid`, `mails` is 2 instead of 1";
+        fails_with(mails("mail"), story).await;
     }
 }

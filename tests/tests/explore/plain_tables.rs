@@ -8,9 +8,9 @@ use sqlx::{Executor, PgPool, Postgres};
 use crate::hotel::*;
 
 on_each_database!(
-    #[mysql]
+    #[slow(mysql)]
     sequences_and_random_values_are_no_difference,
-    #[mysql]
+    #[slow(mysql)]
     a_key_with_a_time_writes_a_plain_table_twice,
 );
 
@@ -113,66 +113,71 @@ async fn a_key_with_a_time_writes_a_plain_table_twice<DB: HotelDb + TestDatabase
     fails_with(explore::<DB>("sql.time", Script(BOOK, "")), story).await;
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_write_through_the_pool_is_found_on_postgres() {
-    for (sql, place, change) in [
-        (
-            "INSERT INTO reports.sums VALUES (5)",
-            "reports.sums",
-            "has 2 row(s) instead of 1",
-        ),
-        // The ledger's id changes from 1 to 2 too.
-        (
-            "UPDATE counts SET sent = sent + 1",
-            "counts.sent",
-            "is 2 instead of 1",
-        ),
-        (
-            "UPDATE cards SET uses = uses + 1",
-            "cards.uses",
-            "is 2 instead of 1",
-        ),
-    ] {
-        let exploration = explore::<Postgres>("sql.pool", Script(BOOK, sql));
-        assert_eq!(
-            exploration.await.unwrap_err().to_string(),
-            format!(
-                "if `sql.pool` crashes after step 3 of `Paid`, `{place}` {change}\n\
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_reference_to_another_random_id_is_found_on_postgres() {
+        let sql = "UPDATE picks SET room = (SELECT id FROM rooms WHERE id IS DISTINCT FROM picks.room ORDER BY name LIMIT 1)";
+        let story =
+            "if `sql.pool` crashes after step 3 of `Paid`, `picks.room` refers to another row";
+        fails_with(explore::<Postgres>("sql.pool", Script(BOOK, sql)), story).await;
+    }
+
+    /// The same statement as in the test above.
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_write_through_the_uow_passes_on_postgres() {
+        let script = Script("UPDATE counts SET sent = sent + 1", "");
+        assert_eq!(explore::<Postgres>("sql.uow", script).await.unwrap(), 4);
+    }
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_repeated_call_must_not_change_a_table_on_postgres() {
+        let exploration =
+            || explore::<Postgres>("sql.call", Script("", "UPDATE counts SET sent = sent + 1"));
+        let error = exploration().await.unwrap_err().to_string();
+        assert!(
+            error.contains("the handler with `after`") && !error.contains("#[external_call]"),
+            "{error}"
+        );
+        assert_eq!(exploration().ignore("counts.sent").await.unwrap(), 4);
+    }
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_write_through_the_pool_is_found_on_postgres() {
+        for (sql, place, change) in [
+            (
+                "INSERT INTO reports.sums VALUES (5)",
+                "reports.sums",
+                "has 2 row(s) instead of 1",
+            ),
+            // The ledger's id changes from 1 to 2 too.
+            (
+                "UPDATE counts SET sent = sent + 1",
+                "counts.sent",
+                "is 2 instead of 1",
+            ),
+            (
+                "UPDATE cards SET uses = uses + 1",
+                "cards.uses",
+                "is 2 instead of 1",
+            ),
+        ] {
+            let exploration = explore::<Postgres>("sql.pool", Script(BOOK, sql));
+            assert_eq!(
+                exploration.await.unwrap_err().to_string(),
+                format!(
+                    "if `sql.pool` crashes after step 3 of `Paid`, `{place}` {change}\n\
                  if the handler writes through the pool or `outbox.begin`, write through its `uow`, which a crash rolls back\n\
                  if it changes a `State` or other memory, keep that value in a table instead\n\
                  if it calls another system, do that in an `#[external_call]` that sends `call.key()`\n\
                  if both results are correct, as with numbers from a sequence, call `ignore({place:?})`"
-            )
-        );
+                )
+            );
+        }
     }
-}
-
-/// The same statement as in the test above.
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_write_through_the_uow_passes_on_postgres() {
-    let script = Script("UPDATE counts SET sent = sent + 1", "");
-    assert_eq!(explore::<Postgres>("sql.uow", script).await.unwrap(), 4);
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_reference_to_another_random_id_is_found_on_postgres() {
-    let sql = "UPDATE picks SET room = (SELECT id FROM rooms WHERE id IS DISTINCT FROM picks.room ORDER BY name LIMIT 1)";
-    let story = "if `sql.pool` crashes after step 3 of `Paid`, `picks.room` refers to another row";
-    fails_with(explore::<Postgres>("sql.pool", Script(BOOK, sql)), story).await;
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_repeated_call_must_not_change_a_table_on_postgres() {
-    let exploration =
-        || explore::<Postgres>("sql.call", Script("", "UPDATE counts SET sent = sent + 1"));
-    let error = exploration().await.unwrap_err().to_string();
-    assert!(
-        error.contains("the handler with `after`") && !error.contains("#[external_call]"),
-        "{error}"
-    );
-    assert_eq!(exploration().ignore("counts.sent").await.unwrap(), 4);
 }

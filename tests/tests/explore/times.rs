@@ -15,9 +15,9 @@ use uuid::Uuid;
 use crate::hotel::*;
 
 on_each_database!(
-    #[mysql]
+    #[slow(mysql)]
     a_licence_that_is_extended_twice_is_found,
-    #[mysql]
+    #[slow(mysql)]
     coarse_times_of_the_database_are_no_difference,
 );
 
@@ -111,22 +111,6 @@ async fn passes(until: fn(Moment) -> String) {
     assert_eq!(explore::<Sqlite>(until).await.unwrap(), 4);
 }
 
-/// The number of the run stands for the real clock, so the day ends after the two runs without a fault.
-#[tokio::test]
-async fn midnight_during_an_exploration_is_no_difference() {
-    passes(|at| literal(day(30 + i64::from(at.run >= 2)))).await;
-}
-
-/// After a crash, the handler reads the clock an hour later, as if its retry had waited for `advance`.
-#[tokio::test]
-async fn a_coarse_time_of_the_tests_clock_is_no_difference() {
-    passes(|at| {
-        let later = at.now + time::Duration::hours(at.crashes);
-        literal(later.replace_second(0).unwrap())
-    })
-    .await;
-}
-
 mod slow {
     use super::*;
 
@@ -190,5 +174,21 @@ mod slow {
         });
         let story = "if `mail` crashes after step 1 of `Paid`, `reminder` has 2031-01-01 2:00";
         fails_with(exploration, story).await;
+    }
+
+    /// After a crash, the handler reads the clock an hour later, as if its retry had waited for `advance`.
+    #[tokio::test]
+    async fn a_coarse_time_of_the_tests_clock_is_no_difference() {
+        passes(|at| {
+            let later = at.now + time::Duration::hours(at.crashes);
+            literal(later.replace_second(0).unwrap())
+        })
+        .await;
+    }
+
+    /// The number of the run stands for the real clock, so the day ends after the two runs without a fault.
+    #[tokio::test]
+    async fn midnight_during_an_exploration_is_no_difference() {
+        passes(|at| literal(day(30 + i64::from(at.run >= 2)))).await;
     }
 }

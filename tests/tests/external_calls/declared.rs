@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 use self::Step::*;
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     a_delay_uses_no_attempt,
     a_job_fails_without_an_unknown_result,
 );

@@ -11,6 +11,7 @@ use super::shop::*;
 
 on_each_database!(
     a_message_keeps_its_key_when_all_names_change,
+    #[slow]
     a_release_without_the_call_does_not_handle_its_message,
     #[ci(all)]
     the_old_and_the_new_name_of_a_consumer_share_a_call,

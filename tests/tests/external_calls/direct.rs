@@ -17,7 +17,7 @@ use outbox_tests::{
 };
 
 on_each_database!(
-    #[mysql]
+    #[slow(mysql)]
     a_burst_is_parked_in_few_commits,
 );
 
@@ -217,31 +217,6 @@ async fn the_only_handler_parks_no_backlog_of_slow_requests_unless_they_hang() {
     fixture.wait_for(PARKED, 40).await;
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_request_that_hangs_delays_no_other_consumer_and_no_position() {
-    let (fixture, post) = (postgres().await, Arc::<Post>::default());
-    let gate = post.gate.write().await;
-    let app = start(&fixture, &["post.mail", "post.plain"], &post).await;
-    commit(&fixture, (0..120).map(|number| (number % 50, number, ""))).await;
-    fixture.wait_for(HANDLED, 120).await;
-    fixture.wait_for(PARKED, 120).await;
-    fixture.wait_for(LINKED, 16).await;
-    fixture.wait_for(UNREAD, 0).await;
-    assert_eq!(post.count(), 16);
-    drop(gate);
-    fixture.wait_for(HANDLED, 240).await;
-    fixture.wait_for(LANES, 0).await;
-    for requests in post.requests.lock().unwrap().values() {
-        assert!(
-            requests.is_sorted_by(|one, next| one.0 < next.0),
-            "{requests:?}"
-        );
-    }
-    assert_eq!(post.count(), 120);
-    app.shutdown().await.unwrap();
-}
-
 /// Otherwise, retention could remove the answer, and a requeue would call again.
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
@@ -312,29 +287,58 @@ async fn play<DB: TestDatabase>(
     (post.requests.lock().unwrap().clone(), rows)
 }
 
-/// SQLite parks each message, and has a transaction for each step.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn shared_statements_have_the_results_of_single_transactions() {
-    let (mut rng, mut events) = (rng(), Vec::new());
-    for number in 0..50 {
-        let script = rng
-            .choice(["", "", "", "", "", "", "", "", "s", "s", "n", "us"])
-            .unwrap();
-        let event = (rng.u64(0..25), number, script);
-        events.extend(vec![event; 1 + usize::from(rng.u8(0..8) == 0)]);
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_request_that_hangs_delays_no_other_consumer_and_no_position() {
+        let (fixture, post) = (postgres().await, Arc::<Post>::default());
+        let gate = post.gate.write().await;
+        let app = start(&fixture, &["post.mail", "post.plain"], &post).await;
+        commit(&fixture, (0..120).map(|number| (number % 50, number, ""))).await;
+        fixture.wait_for(HANDLED, 120).await;
+        fixture.wait_for(PARKED, 120).await;
+        fixture.wait_for(LINKED, 16).await;
+        fixture.wait_for(UNREAD, 0).await;
+        assert_eq!(post.count(), 16);
+        drop(gate);
+        fixture.wait_for(HANDLED, 240).await;
+        fixture.wait_for(LANES, 0).await;
+        for requests in post.requests.lock().unwrap().values() {
+            assert!(
+                requests.is_sorted_by(|one, next| one.0 < next.0),
+                "{requests:?}"
+            );
+        }
+        assert_eq!(post.count(), 120);
+        app.shutdown().await.unwrap();
     }
-    events.extend([
-        (50, 200, "p"),
-        (50, 201, ""),
-        (51, 202, "up"),
-        (52, 203, "bug"),
-    ]);
-    let shared = play(postgres().await, &events, |row| {
-        format!("'{row:032x}'::uuid")
-    })
-    .await;
-    let single = play(sqlite().await, &events, |row| format!("x'{row:032x}'")).await;
-    assert!(shared.1.len() > 6 * 50, "{:?}", shared.1);
-    assert_eq!(shared, single);
+
+    /// SQLite parks each message, and has a transaction for each step.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn shared_statements_have_the_results_of_single_transactions() {
+        let (mut rng, mut events) = (rng(), Vec::new());
+        for number in 0..50 {
+            let script = rng
+                .choice(["", "", "", "", "", "", "", "", "s", "s", "n", "us"])
+                .unwrap();
+            let event = (rng.u64(0..25), number, script);
+            events.extend(vec![event; 1 + usize::from(rng.u8(0..8) == 0)]);
+        }
+        events.extend([
+            (50, 200, "p"),
+            (50, 201, ""),
+            (51, 202, "up"),
+            (52, 203, "bug"),
+        ]);
+        let shared = play(postgres().await, &events, |row| {
+            format!("'{row:032x}'::uuid")
+        })
+        .await;
+        let single = play(sqlite().await, &events, |row| format!("x'{row:032x}'")).await;
+        assert!(shared.1.len() > 6 * 50, "{:?}", shared.1);
+        assert_eq!(shared, single);
+    }
 }

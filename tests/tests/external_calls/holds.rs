@@ -8,7 +8,7 @@ use super::shop::*;
 
 on_each_database!(
     single_delays_and_their_retries_hold_back_no_other_message,
-    #[ci(all)]
+    #[slow(mysql)]
     two_delays_in_a_row_hold_the_call_until_a_probe_succeeds,
 );
 

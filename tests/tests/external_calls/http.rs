@@ -93,35 +93,6 @@ async fn start(
 }
 
 #[tokio::test]
-async fn a_failure_after_a_charge_is_unknown() {
-    for (requests, cause, charged) in [
-        ("POST up/redirect", UNKNOWN, 1),
-        ("POST up/charge, GET down/receipt", UNKNOWN, 1),
-        ("POST up/charge, POST up/busy", UNKNOWN, 1),
-        ("POST up/charge, GET up/missing", UNKNOWN, 1),
-        ("POST up/charge, GET invalid", UNKNOWN, 1),
-        ("GET up/rates, POST down/charge", NOT_SENT, 0),
-        ("POST up/busy, POST down/charge", NOT_SENT, 0),
-        ("POST up/busy", NOT_SENT, 0),
-        ("POST invalid", REJECTED, 0),
-    ] {
-        let (fixture, (socket, up), (_closed, down)) =
-            (sqlite().await, closed_port(), closed_port());
-        let charges = serve(socket, format!("{down}/receipt"));
-        let urls = requests.replace("up", &up).replace("down", &down);
-        let all = urls.split(", ").map(str::to_owned).collect();
-        let app = start(&fixture, RetryPolicy::new().max_attempts(1), all).await;
-        fixture.wait_for(DEAD, 1).await;
-        app.shutdown().await.unwrap();
-        let causes = fixture
-            .texts("SELECT cause FROM outbox_parked_attempt ORDER BY id")
-            .await;
-        assert!(causes[0].starts_with(cause), "{requests}: {causes:?}");
-        assert_eq!(charges.load(Ordering::SeqCst), charged, "{requests}");
-    }
-}
-
-#[tokio::test]
 async fn a_refused_connection_needs_no_operator() {
     let (fixture, (socket, url)) = (sqlite().await, closed_port());
     let app = start(
@@ -183,4 +154,37 @@ fn the_status_decides_whether_and_when_a_request_is_retried() {
         );
     }
     assert!(CallError::check_status(Response::new("").into()).is_ok());
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_failure_after_a_charge_is_unknown() {
+        for (requests, cause, charged) in [
+            ("POST up/redirect", UNKNOWN, 1),
+            ("POST up/charge, GET down/receipt", UNKNOWN, 1),
+            ("POST up/charge, POST up/busy", UNKNOWN, 1),
+            ("POST up/charge, GET up/missing", UNKNOWN, 1),
+            ("POST up/charge, GET invalid", UNKNOWN, 1),
+            ("GET up/rates, POST down/charge", NOT_SENT, 0),
+            ("POST up/busy, POST down/charge", NOT_SENT, 0),
+            ("POST up/busy", NOT_SENT, 0),
+            ("POST invalid", REJECTED, 0),
+        ] {
+            let (fixture, (socket, up), (_closed, down)) =
+                (sqlite().await, closed_port(), closed_port());
+            let charges = serve(socket, format!("{down}/receipt"));
+            let urls = requests.replace("up", &up).replace("down", &down);
+            let all = urls.split(", ").map(str::to_owned).collect();
+            let app = start(&fixture, RetryPolicy::new().max_attempts(1), all).await;
+            fixture.wait_for(DEAD, 1).await;
+            app.shutdown().await.unwrap();
+            let causes = fixture
+                .texts("SELECT cause FROM outbox_parked_attempt ORDER BY id")
+                .await;
+            assert!(causes[0].starts_with(cause), "{requests}: {causes:?}");
+            assert_eq!(charges.load(Ordering::SeqCst), charged, "{requests}");
+        }
+    }
 }

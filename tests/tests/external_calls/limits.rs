@@ -14,6 +14,7 @@ use super::shop::Behaviour::*;
 use super::shop::*;
 
 on_each_database!(
+    #[slow]
     slow_calls_are_limited_and_hold_no_connection,
     five_failures_open_only_the_circuit_of_the_call,
     a_probe_closes_the_circuit,

@@ -308,35 +308,6 @@ impl DomainEvent for Unreadable {
     const VERSION: u32 = 1;
 }
 
-#[tokio::test]
-async fn a_missing_event_is_logged_and_keeps_the_dead_letter() {
-    let (log, _guard) = Log::record();
-    for reason in [
-        "its function panicked",
-        "unreadable",
-        "refused",
-        "forbidden",
-    ] {
-        let fixture = outbox_tests::sqlite().await;
-        let app = start(&fixture, &["single"], &[]).await;
-        log.clear();
-        let delivered = match reason {
-            "unreadable" => app.deliver(&of_tenant(Unreadable {})).await,
-            "refused" => app.deliver(&envelope(Job { fault: Permanent })).await,
-            "forbidden" => {
-                fixture.run_sql(REFUSE_EVENTS).await;
-                app.deliver(&of_tenant(Job { fault: Permanent })).await
-            }
-            _ => app.deliver(&of_tenant(Job { fault: InFunction })).await,
-        };
-        delivered.unwrap();
-        assert_eq!((fixture.number(DEAD).await, fixture.events().await), (1, 0));
-        let is_reported =
-            |line: &str| line.contains("not raised its failure event") && line.contains(reason);
-        assert!(log.text().lines().any(is_reported), "{}", log.text());
-    }
-}
-
 /// After three crashes, the message is dead. The fourth was in the function of the event.
 #[tokio::test]
 async fn a_crash_loop_tries_the_event_once() {
@@ -360,5 +331,38 @@ async fn a_crash_loop_tries_the_event_once() {
         fixture.requeue(ParkedFilter::new()).await;
         fixture.wait_for("SELECT count(*) FROM outbox_parked_attempt WHERE cause LIKE 'the process crashed%'", 1).await;
         assert_eq!(fixture.number(RAISED).await, events);
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_missing_event_is_logged_and_keeps_the_dead_letter() {
+        let (log, _guard) = Log::record();
+        for reason in [
+            "its function panicked",
+            "unreadable",
+            "refused",
+            "forbidden",
+        ] {
+            let fixture = outbox_tests::sqlite().await;
+            let app = start(&fixture, &["single"], &[]).await;
+            log.clear();
+            let delivered = match reason {
+                "unreadable" => app.deliver(&of_tenant(Unreadable {})).await,
+                "refused" => app.deliver(&envelope(Job { fault: Permanent })).await,
+                "forbidden" => {
+                    fixture.run_sql(REFUSE_EVENTS).await;
+                    app.deliver(&of_tenant(Job { fault: Permanent })).await
+                }
+                _ => app.deliver(&of_tenant(Job { fault: InFunction })).await,
+            };
+            delivered.unwrap();
+            assert_eq!((fixture.number(DEAD).await, fixture.events().await), (1, 0));
+            let is_reported =
+                |line: &str| line.contains("not raised its failure event") && line.contains(reason);
+            assert!(log.text().lines().any(is_reported), "{}", log.text());
+        }
     }
 }

@@ -22,8 +22,11 @@ use crate::support::{
 };
 
 on_each_database!(
+    #[slow]
     a_handler_that_crashes_the_process_gets_a_dead_letter,
+    #[slow]
     a_parked_message_that_crashes_the_process_does_not_wait_for_a_lease,
+    #[slow]
     a_saga_that_crashes_the_process_gets_a_dead_letter,
     a_call_that_crashes_the_process_gets_a_dead_letter_and_stays_unknown,
     #[slow]

@@ -22,6 +22,7 @@ use outbox_tests::{Fixture, Log, TestDatabase, bank, on_each_database, quick};
 on_each_database!(
     an_app_is_ready_from_its_start_to_its_shutdown,
     a_broker_that_is_down_degrades_the_health_but_not_the_readiness,
+    #[slow]
     an_unresponsive_database_ends_the_readiness,
     a_dropped_app_is_not_ready_and_needs_no_restart,
 );

@@ -22,6 +22,7 @@ use crate::support::{
 
 on_each_database!(
     a_lost_commit_is_reported_until_an_operator_accepts_it,
+    #[slow]
     retention_operators_and_rollbacks_do_not_count_as_lost_commits,
 );
 

@@ -20,7 +20,9 @@ on_each_database!(
     a_handover_does_not_wait_for_the_next_lease_renewal,
     an_app_starts_without_a_partition,
     an_instance_at_another_broker_gets_no_partitions,
+    #[slow]
     partitions_of_a_crashed_instance_are_taken_over,
+    #[slow]
     a_former_owner_that_does_not_know_it_has_no_second_effect,
     a_database_outage_stops_no_consumer,
 );

@@ -24,13 +24,13 @@ use crate::support::{
 mod slow;
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     messages_wait_in_order_while_other_consumers_continue,
-    #[ci(all)]
+    #[mysql]
     a_requeued_message_waits_and_the_paused_time_is_not_its_age,
     #[ci(all)]
     a_running_call_delays_the_confirmation_and_no_other_one_starts,
-    #[ci(all)]
+    #[mysql]
     a_paused_consumer_ends_only_by_an_operator,
 );
 

@@ -8,7 +8,7 @@ use crate::steps::{add, assert_tables_fit, count, get, save, startup_problems};
 use crate::steps::{is_postgres, with_one_connection};
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     both_releases_write_after_the_printed_statements,
     #[ci(all)]
     a_required_column_needs_a_chosen_value,

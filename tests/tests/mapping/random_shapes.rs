@@ -15,7 +15,10 @@ use crate::steps::{
     add, assert_tables_fit, count, get, is_postgres, remove, save, with_one_connection,
 };
 
-on_each_database!(a_load_returns_what_was_saved_and_the_rest_keeps_its_bytes);
+on_each_database!(
+    #[slow]
+    a_load_returns_what_was_saved_and_the_rest_keeps_its_bytes
+);
 
 #[derive(Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Note {

@@ -16,7 +16,7 @@ use uuid::Uuid;
 use crate::steps::{add, get, run_one_of, save};
 
 on_each_database!(
-    #[ci(all)]
+    #[slow(mysql)]
     generated_values_load_equal_or_are_refused
 );
 

@@ -8,6 +8,7 @@ use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use crate::steps::{add, count, get, remove, save};
 
 on_each_database!(
+    #[slow]
     random_changes_satisfy_the_keys_between_children,
     a_new_child_takes_the_unique_value_of_a_removed_one
 );

@@ -9,7 +9,10 @@ use outbox_tests::{Fixture, on_each_database};
 use crate::playlist::{Playlist, PlaylistDb, create, load};
 use crate::steps::{begin, save};
 
-on_each_database!(loads_beside_a_writer_never_mix_versions);
+on_each_database!(
+    #[slow]
+    loads_beside_a_writer_never_mix_versions
+);
 
 const LOADS: usize = 120;
 /// Minimum number of different revisions that the loads must see.

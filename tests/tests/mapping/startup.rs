@@ -7,8 +7,10 @@ use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
 use crate::steps::{assert_tables_fit, is_mysql, is_postgres, startup_problems};
 
 on_each_database!(
+    #[slow]
     each_wrong_table_is_refused_at_startup,
     a_missing_column_does_not_hide_a_wrong_type,
+    #[slow]
     unsuitable_indexes_and_generated_columns_of_the_root_are_warnings,
 );
 

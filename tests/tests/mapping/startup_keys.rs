@@ -6,7 +6,10 @@ use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::steps::{assert_tables_fit, is_mysql, is_postgres, startup_problems};
 
-on_each_database!(references_and_composite_ids_need_a_unique_index);
+on_each_database!(
+    #[slow]
+    references_and_composite_ids_need_a_unique_index
+);
 
 #[value_object(id)]
 #[derive(Debug, Clone)]

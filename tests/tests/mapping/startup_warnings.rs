@@ -6,7 +6,9 @@ use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
 use crate::steps::{add, get, is_mysql, is_postgres, is_sqlite, remove, startup_problems};
 
 on_each_database!(
+    #[slow]
     a_partial_index_that_omits_rows_is_a_warning,
+    #[slow]
     a_view_is_a_warning_if_add_fails,
     a_root_that_refers_to_its_child_works_or_is_a_warning,
 );

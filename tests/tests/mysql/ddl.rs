@@ -82,29 +82,6 @@ fn event(ending: &str) -> Import {
 
 #[tokio::test]
 #[ignore = "needs MySQL"]
-async fn ddl_in_a_handler_makes_a_dead_letter_however_the_handler_ends() {
-    let (fixture, subscriber, running, _) = start(1).await;
-    let endings = ["success", "error", "disconnect", "panic", "timeout"];
-    for ending in endings {
-        subscriber
-            .deliver(&message(&event(ending), ending, 1))
-            .await
-            .unwrap();
-    }
-    running.stop().await.unwrap();
-    assert_eq!(fixture.number(DEAD).await, 5);
-    assert_eq!(
-        fixture.texts(EFFECTS).await,
-        endings.map(|ending| format!("begin {ending}"))
-    );
-    assert_eq!(
-        fixture.number("SELECT count(*) FROM inbox_message").await,
-        0
-    );
-}
-
-#[tokio::test]
-#[ignore = "needs MySQL"]
 async fn ddl_in_a_retry_keeps_the_message_first_in_its_lane() {
     let (fixture, subscriber, running, is_fixed) = start(1).await;
     for (ending, sequence) in [("success", 1), ("", 2)] {
@@ -189,4 +166,31 @@ async fn ddl_in_a_unit_of_work_commits_no_change_without_its_event() {
         ),
         (1, 1)
     );
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs MySQL"]
+    async fn ddl_in_a_handler_makes_a_dead_letter_however_the_handler_ends() {
+        let (fixture, subscriber, running, _) = start(1).await;
+        let endings = ["success", "error", "disconnect", "panic", "timeout"];
+        for ending in endings {
+            subscriber
+                .deliver(&message(&event(ending), ending, 1))
+                .await
+                .unwrap();
+        }
+        running.stop().await.unwrap();
+        assert_eq!(fixture.number(DEAD).await, 5);
+        assert_eq!(
+            fixture.texts(EFFECTS).await,
+            endings.map(|ending| format!("begin {ending}"))
+        );
+        assert_eq!(
+            fixture.number("SELECT count(*) FROM inbox_message").await,
+            0
+        );
+    }
 }

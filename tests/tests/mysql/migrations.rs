@@ -24,36 +24,6 @@ async fn contents(pool: &MySqlPool) -> Vec<String> {
 
 #[tokio::test]
 #[ignore = "needs MySQL"]
-async fn a_migration_that_stops_after_any_statement_can_run_again() {
-    let complete = mysql().await;
-    let expected = contents(&complete.pool).await;
-    let migrations = complete.outbox.migrations();
-    let statements = Vec::from_iter(
-        migrations
-            .iter()
-            .flat_map(|one| one.sql.split_inclusive(";\n")),
-    );
-    assert!(statements.len() > 20, "{statements:?}");
-    for done in 1..=statements.len() {
-        let (pool, _) = MySql::create().await;
-        pool.execute(AssertSqlSafe(statements[..done].concat()))
-            .await
-            .unwrap();
-        let outbox = Outbox::new("test", pool.clone());
-        assert_eq!(
-            outbox.check_migrations().await.is_ok(),
-            done == statements.len(),
-            "after {done} statements"
-        );
-
-        outbox.migrate().await.unwrap();
-        assert_eq!(contents(&pool).await, expected, "after {done} statements");
-        pool.close().await;
-    }
-}
-
-#[tokio::test]
-#[ignore = "needs MySQL"]
 async fn instances_can_migrate_at_once() {
     let (pool, _) = MySql::create().await;
     let outboxes = [(); 4].map(|()| Outbox::new("test", pool.clone()));
@@ -85,5 +55,39 @@ async fn a_migration_without_the_privilege_alter_fails_and_continues_with_it() {
             Vec::from_iter(missing.iter().map(|one| one.version)),
             expected
         );
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs MySQL"]
+    async fn a_migration_that_stops_after_any_statement_can_run_again() {
+        let complete = mysql().await;
+        let expected = contents(&complete.pool).await;
+        let migrations = complete.outbox.migrations();
+        let statements = Vec::from_iter(
+            migrations
+                .iter()
+                .flat_map(|one| one.sql.split_inclusive(";\n")),
+        );
+        assert!(statements.len() > 20, "{statements:?}");
+        for done in 1..=statements.len() {
+            let (pool, _) = MySql::create().await;
+            pool.execute(AssertSqlSafe(statements[..done].concat()))
+                .await
+                .unwrap();
+            let outbox = Outbox::new("test", pool.clone());
+            assert_eq!(
+                outbox.check_migrations().await.is_ok(),
+                done == statements.len(),
+                "after {done} statements"
+            );
+
+            outbox.migrate().await.unwrap();
+            assert_eq!(contents(&pool).await, expected, "after {done} statements");
+            pool.close().await;
+        }
     }
 }

@@ -9,7 +9,7 @@ use outbox_tests::{Fixture, on_each_database};
 use crate::steps::{add_cent, begin_new, create_account, request, stored};
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     a_rejection_stores_only_its_answer,
     #[ci(all)]
     a_request_can_be_rejected_after_a_failure,

@@ -12,7 +12,7 @@ use crate::{DAY, app, at, raise};
 on_each_database!(
     #[ci(all)]
     each_kind_of_tick_has_its_local_day,
-    #[ci(all)]
+    #[mysql]
     a_foreign_tick_runs_only_a_job_without_a_schedule
 );
 
@@ -215,20 +215,24 @@ async fn nudge<DB: Backend>(_: Envelope<NudgeDue>, uow: &mut UnitOfWork<'_, DB>)
     uow.raise_after(NudgeDue {}, 3 * DAY)
 }
 
-#[tokio::test]
-async fn a_tick_each_minute_leaves_out_no_other_work_of_a_month() {
-    let fixture = sqlite().await;
-    let jobs = app(&fixture.outbox, "nudge")
-        .recurring("night", nightly(), NightCame {})
-        .recurring("poll", crate::latest("* * * * *"), MinutePassed {});
-    let app = TestApp::start_at(jobs, at("2027-05-01T12:00:00Z"))
-        .await
-        .unwrap();
-    raise(&fixture.outbox, NudgeDue {}).await;
-    app.advance(31 * DAY).await.unwrap();
-    app.handle_all().await.unwrap();
-    assert_eq!(app.published::<NudgeDue>().unwrap().len(), 11);
-    assert_eq!(app.published::<NightCame>().unwrap().len(), 31);
-    let polls = app.published::<MinutePassed>().unwrap().len();
-    assert!((100..200).contains(&polls), "{polls}");
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_tick_each_minute_leaves_out_no_other_work_of_a_month() {
+        let fixture = sqlite().await;
+        let jobs = app(&fixture.outbox, "nudge")
+            .recurring("night", nightly(), NightCame {})
+            .recurring("poll", crate::latest("* * * * *"), MinutePassed {});
+        let app = TestApp::start_at(jobs, at("2027-05-01T12:00:00Z"))
+            .await
+            .unwrap();
+        raise(&fixture.outbox, NudgeDue {}).await;
+        app.advance(31 * DAY).await.unwrap();
+        app.handle_all().await.unwrap();
+        assert_eq!(app.published::<NudgeDue>().unwrap().len(), 11);
+        assert_eq!(app.published::<NightCame>().unwrap().len(), 31);
+        let polls = app.published::<MinutePassed>().unwrap().len();
+        assert!((100..200).contains(&polls), "{polls}");
+    }
 }

@@ -9,7 +9,7 @@ use crate::ticks::{due, put};
 use crate::{app, at, latest};
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     a_removed_schedule_returns_without_its_missed_ticks,
     another_process_or_an_old_mark_removes_no_schedule,
     a_stored_rule_applies_until_it_is_replaced,

@@ -28,8 +28,10 @@ on_each_database!(
     #[slow]
     drains_a_backlog_larger_than_its_memory,
     starts_before_the_tables_exist,
+    #[slow]
     parks_an_invalid_row,
     reports_that_the_rows_of_its_shards_are_missing,
+    #[slow]
     publishes_again_from_the_stored_position_after_a_crash,
 );
 

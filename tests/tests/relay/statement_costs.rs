@@ -51,51 +51,6 @@ fn statements() -> Vec<(String, String)> {
     all
 }
 
-/// Without statistics, the planner expects many rows in each table. Joins multiply them.
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn no_statement_is_compiled_on_a_new_database() {
-    let fixture = postgres().await;
-    let mut connection = fixture.pool.acquire().await.unwrap();
-    sqlx::raw_sql("SET plan_cache_mode = force_generic_plan")
-        .execute(&mut *connection)
-        .await
-        .unwrap();
-    let mut checked = 0;
-    let mut expensive = Vec::new();
-    for (name, sql) in statements() {
-        let prepare = format!("PREPARE {name} AS {sql}");
-        sqlx::raw_sql(AssertSqlSafe(prepare))
-            .execute(&mut *connection)
-            .await
-            .expect(&name);
-        let count =
-            "SELECT cardinality(parameter_types) FROM pg_prepared_statements WHERE name = $1";
-        let parameters: i32 = sqlx::query_scalar(count)
-            .bind(&name)
-            .fetch_one(&mut *connection)
-            .await
-            .unwrap();
-        let nulls = vec!["NULL"; usize::try_from(parameters).unwrap()].join(", ");
-        let arguments = match parameters {
-            0 => String::new(),
-            _ => format!("({nulls})"),
-        };
-        let explain = format!("EXPLAIN (FORMAT JSON) EXECUTE {name}{arguments}");
-        let plan: Value = sqlx::query_scalar(AssertSqlSafe(explain))
-            .fetch_one(&mut *connection)
-            .await
-            .expect(&name);
-        let cost = plan[0]["Plan"]["Total Cost"].as_f64().unwrap();
-        if cost > MAX_COST {
-            expensive.push((name, cost));
-        }
-        checked += 1;
-    }
-    assert!(checked > 0);
-    assert!(expensive.is_empty(), "{expensive:?}");
-}
-
 mod slow {
     use super::*;
 
@@ -141,5 +96,50 @@ mod slow {
             let read = fixture.number(read).await;
             assert!((ROWS..10 * ROWS).contains(&read), "{statistics}: {read}");
         }
+    }
+
+    /// Without statistics, the planner expects many rows in each table. Joins multiply them.
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn no_statement_is_compiled_on_a_new_database() {
+        let fixture = postgres().await;
+        let mut connection = fixture.pool.acquire().await.unwrap();
+        sqlx::raw_sql("SET plan_cache_mode = force_generic_plan")
+            .execute(&mut *connection)
+            .await
+            .unwrap();
+        let mut checked = 0;
+        let mut expensive = Vec::new();
+        for (name, sql) in statements() {
+            let prepare = format!("PREPARE {name} AS {sql}");
+            sqlx::raw_sql(AssertSqlSafe(prepare))
+                .execute(&mut *connection)
+                .await
+                .expect(&name);
+            let count =
+                "SELECT cardinality(parameter_types) FROM pg_prepared_statements WHERE name = $1";
+            let parameters: i32 = sqlx::query_scalar(count)
+                .bind(&name)
+                .fetch_one(&mut *connection)
+                .await
+                .unwrap();
+            let nulls = vec!["NULL"; usize::try_from(parameters).unwrap()].join(", ");
+            let arguments = match parameters {
+                0 => String::new(),
+                _ => format!("({nulls})"),
+            };
+            let explain = format!("EXPLAIN (FORMAT JSON) EXECUTE {name}{arguments}");
+            let plan: Value = sqlx::query_scalar(AssertSqlSafe(explain))
+                .fetch_one(&mut *connection)
+                .await
+                .expect(&name);
+            let cost = plan[0]["Plan"]["Total Cost"].as_f64().unwrap();
+            if cost > MAX_COST {
+                expensive.push((name, cost));
+            }
+            checked += 1;
+        }
+        assert!(checked > 0);
+        assert!(expensive.is_empty(), "{expensive:?}");
     }
 }

@@ -162,43 +162,6 @@ async fn broken_connections_are_replaced_and_lose_nothing() {
     publisher.assert_complete(1, 10);
 }
 
-/// Events close to each other, and whatever connection read last is cut again and again.
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_reader_that_is_repeatedly_disconnected_skips_nothing() {
-    let fixture = postgres().await;
-    let publisher = RecordingPublisher::new();
-    let relay = RunningRelay::start(&fixture.outbox, &publisher);
-    let outside = PgPool::connect(&fixture.url).await.unwrap();
-    // The view has only the first kilobyte of a statement.
-    let cut_readers = "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
-        WHERE datname = current_database() AND pid <> pg_backend_pid()
-            AND query LIKE '-- $1 only ids above%'";
-    let mut cut = 0_i64;
-    for sequence in 1..=200 {
-        sqlx::query(sqlx::AssertSqlSafe(insert_events("a", [sequence])))
-            .execute(&outside)
-            .await
-            .unwrap();
-        fixture.outbox.wake();
-        if sequence % 10 == 0 {
-            publisher
-                .wait_for(usize::try_from(sequence).unwrap() - 5)
-                .await;
-            let more: i64 = sqlx::query_scalar(cut_readers)
-                .fetch_one(&outside)
-                .await
-                .unwrap();
-            cut += more;
-        }
-    }
-    publisher.wait_for(200).await;
-    relay.health.wait_for(|health| health.is_healthy()).await;
-    relay.stop().await;
-    publisher.assert_complete(1, 200);
-    assert!(cut > 0, "no connection was cut");
-}
-
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn a_relay_listens_only_to_its_schema_and_prefix() {
@@ -297,5 +260,42 @@ mod slow {
         }
         relay.stop().await;
         publisher.assert_complete(1, 3);
+    }
+
+    /// Events close to each other, and whatever connection read last is cut again and again.
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_reader_that_is_repeatedly_disconnected_skips_nothing() {
+        let fixture = postgres().await;
+        let publisher = RecordingPublisher::new();
+        let relay = RunningRelay::start(&fixture.outbox, &publisher);
+        let outside = PgPool::connect(&fixture.url).await.unwrap();
+        // The view has only the first kilobyte of a statement.
+        let cut_readers = "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
+        WHERE datname = current_database() AND pid <> pg_backend_pid()
+            AND query LIKE '-- $1 only ids above%'";
+        let mut cut = 0_i64;
+        for sequence in 1..=200 {
+            sqlx::query(sqlx::AssertSqlSafe(insert_events("a", [sequence])))
+                .execute(&outside)
+                .await
+                .unwrap();
+            fixture.outbox.wake();
+            if sequence % 10 == 0 {
+                publisher
+                    .wait_for(usize::try_from(sequence).unwrap() - 5)
+                    .await;
+                let more: i64 = sqlx::query_scalar(cut_readers)
+                    .fetch_one(&outside)
+                    .await
+                    .unwrap();
+                cut += more;
+            }
+        }
+        publisher.wait_for(200).await;
+        relay.health.wait_for(|health| health.is_healthy()).await;
+        relay.stop().await;
+        publisher.assert_complete(1, 200);
+        assert!(cut > 0, "no connection was cut");
     }
 }

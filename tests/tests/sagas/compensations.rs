@@ -11,9 +11,11 @@ use crate::service::*;
 use crate::shop::*;
 
 on_each_database!(
-    #[ci(all)]
+    #[slow(mysql)]
     an_existing_business_key_blocks_no_step_timeout_or_operator,
+    #[slow]
     a_request_whose_key_exists_stores_no_compensation,
+    #[slow]
     a_saga_shows_its_dead_compensation,
     nothing_undoes_what_came_before_the_pivot,
 );

@@ -24,7 +24,7 @@ on_each_database!(
     a_received_reply_behind_a_slow_handler_wins,
     a_parked_reply_wins_and_delays_only_its_saga,
     steady_traffic_does_not_delay_a_timeout,
-    #[ci(all)]
+    #[slow(mysql)]
     events_and_timeouts_follow_their_times_in_any_order_of_arrival,
     a_test_app_handles_committed_replies_before_time_passes,
 );

@@ -9,6 +9,7 @@ use crate::service::*;
 use crate::shop::*;
 
 on_each_database!(
+    #[slow]
     a_renamed_compensation_or_reply_is_reported,
     running_sagas_of_an_ended_name_degrade_the_health,
 );

@@ -166,19 +166,23 @@ async fn a_schema_and_a_prefix_apply_to_sagas<DB: TestDatabase>(fixture: Fixture
     assert_eq!(fixture.number("SELECT count(*) FROM inbox_saga").await, 0);
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_step_has_the_round_trips_of_a_handler_with_one_aggregate() {
-    let fixture = outbox_tests::postgres().await;
-    let trips = outbox_tests::RoundTrips::count(&fixture).await;
-    let outbox = Outbox::builder("test", trips.pool.clone()).notify(false);
-    let options = outbox_tests::without_periodic_statements(options());
-    let service = Service::start_with(&outbox.build().unwrap(), "shop", options);
-    service.deliver(Opened { order: 1 }).await;
-    trips.take();
-    for _ in 0..200 {
-        service.deliver_all([unordered(Voted { order: 1 })]).await;
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_step_has_the_round_trips_of_a_handler_with_one_aggregate() {
+        let fixture = outbox_tests::postgres().await;
+        let trips = outbox_tests::RoundTrips::count(&fixture).await;
+        let outbox = Outbox::builder("test", trips.pool.clone()).notify(false);
+        let options = outbox_tests::without_periodic_statements(options());
+        let service = Service::start_with(&outbox.build().unwrap(), "shop", options);
+        service.deliver(Opened { order: 1 }).await;
+        trips.take();
+        for _ in 0..200 {
+            service.deliver_all([unordered(Voted { order: 1 })]).await;
+        }
+        // BEGIN, claim, lock, the write with its event, COMMIT. Each connection also prepares the statements.
+        assert_eq!(trips.take() / 200, 5);
     }
-    // BEGIN, claim, lock, the write with its event, COMMIT. Each connection also prepares the statements.
-    assert_eq!(trips.take() / 200, 5);
 }

@@ -14,9 +14,9 @@ use crate::support::*;
 on_each_database!(
     #[ci(all)]
     a_dead_early_message_continues_after_its_predecessor,
-    #[ci(all)]
+    #[mysql]
     a_failed_handler_does_not_advance_its_stream,
-    #[ci(sqlite, postgres)]
+    #[slow]
     a_long_backlog_follows_its_missing_message,
     #[ci(all)]
     an_operator_passes_a_gap,

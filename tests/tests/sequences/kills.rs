@@ -20,7 +20,10 @@ use tokio::process::Command;
 use crate::orders::Orders;
 use crate::support::*;
 
-on_each_database!(four_entries_survive_a_kill_at_each_step);
+on_each_database!(
+    #[slow]
+    four_entries_survive_a_kill_at_each_step
+);
 
 /// The variable of [`child_process`]: the consumer, the last number, the file of acknowledgements, and the
 /// URL, each in a line.

@@ -13,6 +13,7 @@ use crate::support::*;
 
 on_each_database!(
     the_latest_of_four_states_wins,
+    #[slow]
     four_entries_are_applied_in_order
 );
 

@@ -8,31 +8,6 @@ use crate::shared::{COMMITS, database, sharing};
 use crate::shop::Step::*;
 use crate::shop::{Shop, asked, for_carts};
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn random_changes_of_children_in_groups_match_a_model() {
-    let (fixture, mut rng) = (database().await, rng());
-    fixture.run_sql(TABLES).await;
-    let ids = Vec::from_iter((0..40).map(|id| id.to_string()));
-    let mut models = Vec::from_iter(ids.iter().map(|id| Course::new(id)));
-    let shop = Shop::start(&fixture.outbox);
-    for round in 0..25 {
-        let mut messages = Vec::new();
-        for (id, model) in ids.iter().zip(&mut models) {
-            let seed = rng.u64(1..);
-            model.edit(seed);
-            messages.push(asked([(Edit(seed), id)]));
-        }
-        assert_eq!(shop.together(&messages).await, ids.len(), "round {round}");
-        let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
-        let stored = uow.get_many::<Course>(&ids).await.unwrap();
-        for (mut stored, model) in stored.into_iter().zip(&mut models) {
-            assert_eq!(stored.contents(), model.contents(), "round {round}");
-        }
-    }
-    assert_eq!(shop.stop().await, (0, 0));
-}
-
 /// The equal grades of the other courses must not make up for the one that is missing.
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
@@ -60,5 +35,34 @@ async fn a_child_that_other_sql_has_removed_fails_only_its_message() {
         let left = "SELECT (SELECT count(*) FROM fee) + (SELECT count(*) FROM grade)";
         assert_eq!(fixture.number(left).await, 0, "{sql}");
         assert_eq!(fixture.number(COMMITS).await - 1 == 1, calls == 4, "{sql}");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn random_changes_of_children_in_groups_match_a_model() {
+        let (fixture, mut rng) = (database().await, rng());
+        fixture.run_sql(TABLES).await;
+        let ids = Vec::from_iter((0..40).map(|id| id.to_string()));
+        let mut models = Vec::from_iter(ids.iter().map(|id| Course::new(id)));
+        let shop = Shop::start(&fixture.outbox);
+        for round in 0..25 {
+            let mut messages = Vec::new();
+            for (id, model) in ids.iter().zip(&mut models) {
+                let seed = rng.u64(1..);
+                model.edit(seed);
+                messages.push(asked([(Edit(seed), id)]));
+            }
+            assert_eq!(shop.together(&messages).await, ids.len(), "round {round}");
+            let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
+            let stored = uow.get_many::<Course>(&ids).await.unwrap();
+            for (mut stored, model) in stored.into_iter().zip(&mut models) {
+                assert_eq!(stored.contents(), model.contents(), "round {round}");
+            }
+        }
+        assert_eq!(shop.stop().await, (0, 0));
     }
 }

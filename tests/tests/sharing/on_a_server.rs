@@ -7,41 +7,6 @@ use crate::shop::{Shop, asked, create_tables, for_carts};
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn the_statements_of_a_group_do_not_depend_on_its_size() {
-    let fixture = postgres().await;
-    create_tables(&fixture).await;
-    let trips = RoundTrips::count(&fixture).await;
-    let outbox = Outbox::builder("test", trips.pool.clone()).notify(false);
-    let shop = Shop::start(&outbox.build().unwrap());
-    shop.together(&for_carts(300, &[Count(1)])).await;
-    // A claim, the limit for locks, a load, an update, the events and the commit. One statement writes at most 256 aggregates.
-    let cases: [(_, &[_], _); 5] = [
-        (3, &[Count(1)], 6),
-        (200, &[AddLine], 7),
-        (200, &[CountLocked], 8),
-        (300, &[Count(1)], 7),
-        (30, &[Count(1), Receipt, Schedule], 8),
-    ];
-    for (carts, steps, statements) in cases {
-        // The first round prepares them, and a background task can add one to another round.
-        let mut fewest = u64::MAX;
-        for _ in 0..4 {
-            let messages = for_carts(carts, steps);
-            assert_eq!(
-                shop.together_with(&messages, async || _ = trips.take())
-                    .await,
-                carts
-            );
-            fewest = fewest.min(trips.take());
-        }
-        // The message before the batch commits too.
-        assert_eq!(fewest, statements + 1, "{carts} {steps:?}");
-    }
-    assert_eq!(shop.stop().await, (0, 0));
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
 async fn a_group_overwrites_nothing_of_another_writer() {
     let fixture = postgres().await;
     create_tables(&fixture).await;
@@ -253,4 +218,43 @@ async fn enums_arrays_and_converted_columns_are_written_together() {
         rows.await,
         Vec::from_iter((0..13).map(|n| format!("Sent {{Small,Large}} {n} [{n}] 2")))
     );
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn the_statements_of_a_group_do_not_depend_on_its_size() {
+        let fixture = postgres().await;
+        create_tables(&fixture).await;
+        let trips = RoundTrips::count(&fixture).await;
+        let outbox = Outbox::builder("test", trips.pool.clone()).notify(false);
+        let shop = Shop::start(&outbox.build().unwrap());
+        shop.together(&for_carts(300, &[Count(1)])).await;
+        // A claim, the limit for locks, a load, an update, the events and the commit. One statement writes at most 256 aggregates.
+        let cases: [(_, &[_], _); 5] = [
+            (3, &[Count(1)], 6),
+            (200, &[AddLine], 7),
+            (200, &[CountLocked], 8),
+            (300, &[Count(1)], 7),
+            (30, &[Count(1), Receipt, Schedule], 8),
+        ];
+        for (carts, steps, statements) in cases {
+            // The first round prepares them, and a background task can add one to another round.
+            let mut fewest = u64::MAX;
+            for _ in 0..4 {
+                let messages = for_carts(carts, steps);
+                assert_eq!(
+                    shop.together_with(&messages, async || _ = trips.take())
+                        .await,
+                    carts
+                );
+                fewest = fewest.min(trips.take());
+            }
+            // The message before the batch commits too.
+            assert_eq!(fewest, statements + 1, "{carts} {steps:?}");
+        }
+        assert_eq!(shop.stop().await, (0, 0));
+    }
 }

@@ -71,96 +71,6 @@ impl Shop<Postgres> {
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn random_shared_commits_equal_single_transactions() {
-    let fixture = database().await;
-    let reference = database().await;
-    let shared = Shop::ordinary(&fixture.outbox, consumer_options().concurrency(6)).await;
-    let single = Shop::ordinary(
-        &reference.outbox,
-        consumer_options().without_shared_commits().batch_size(1),
-    )
-    .await;
-    let mut rng = rng();
-    let mut sequence = 0;
-    let usual = [Count(1), Count(2), Note, AddLine, Read, Schedule, Receipt];
-    let rare = [CountLocked, Remove, Connection];
-    // Each lane has its own carts, so the result does not depend on the order of the lanes. All read cart 0.
-    let messages = Vec::from_iter((0..300).map(|_| {
-        let lane = rng.usize(0..80);
-        let mut message = asked((0..rng.usize(0..4)).map(|cart| match rng.usize(0..50) {
-            0 => (rare[rng.usize(0..rare.len())], format!("{lane}.0")),
-            1..10 => (Read, "0".to_owned()),
-            _ => (usual[rng.usize(0..usual.len())], format!("{lane}.{cart}")),
-        }));
-        let source = message.metadata.aggregate.as_mut().unwrap();
-        sequence += 1;
-        (source.aggregate_id, source.sequence) = (lane.to_string(), sequence);
-        message
-    }));
-    for shop in [shared, single] {
-        assert_eq!(shop.handle(&messages, async || {}).await, 300);
-        assert_eq!(shop.handle(&messages, async || {}).await, 0);
-        assert_eq!(shop.stop().await, (0, 0));
-    }
-    assert_eq!(content(&fixture).await, content(&reference).await);
-    assert_eq!(reference.number(COMMITS).await, 301);
-    assert!(fixture.number(COMMITS).await < 301);
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn only_settings_that_allow_it_share_a_commit() {
-    let trigger = |body: &str| {
-        format!(
-            "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN {body}; RETURN NEW; END';
-             CREATE TRIGGER t BEFORE UPDATE ON cart FOR EACH ROW EXECUTE FUNCTION f()"
-        )
-    };
-    let on_partition = trigger("DELETE FROM line")
-        + "; ALTER TABLE cart RENAME TO part; CREATE TABLE cart (LIKE part INCLUDING ALL) PARTITION BY LIST (id);
-           ALTER TABLE cart ATTACH PARTITION part DEFAULT";
-    let isolation = "DO $$ BEGIN EXECUTE format(
-        'ALTER DATABASE %I SET default_transaction_isolation = %L', current_database(), 'repeatable read'
-    ); END $$";
-    for (sql, options, pool, commits) in [
-        ("SELECT 1", sharing(), 10, 1),
-        (&trigger("NEW.note := now()"), sharing(), 10, 1),
-        (&trigger("DELETE FROM line"), sharing(), 10, 4),
-        (&on_partition, sharing(), 10, 4),
-        (isolation, sharing(), 10, 4),
-        ("SELECT 1", consumer_options(), 10, 4),
-        ("SELECT 1", sharing().without_shared_commits(), 10, 4),
-        ("SELECT 1", sharing().concurrency(4), 6, 4),
-    ] {
-        let fixture = database().await;
-        fixture.run_sql(sql).await;
-        let pool = PgPoolOptions::new()
-            .max_connections(pool)
-            .connect(&fixture.url)
-            .await
-            .unwrap();
-        let shop = Shop::ordinary(&Outbox::new("test", pool), options.clone()).await;
-        assert_eq!(
-            shop.handle(&for_carts(4, &[Add, Gate]), async || shop
-                .open_gate(4)
-                .await)
-                .await,
-            4
-        );
-        assert_eq!(shop.stop().await, (0, 0));
-        assert_eq!(
-            (
-                fixture.number(COMMITS).await - 1,
-                fixture.number(TOTAL).await
-            ),
-            (commits, 4),
-            "{sql} {options:?}"
-        );
-    }
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
 async fn a_handler_that_has_changed_nothing_claims_before_its_call() {
     let fixture = database().await;
     let shop = Shop::start_with(&fixture.outbox, sharing(), |name| name == "shared");
@@ -171,53 +81,6 @@ async fn a_handler_that_has_changed_nothing_claims_before_its_call() {
         (shop.stop().await, fixture.number(COMMITS).await),
         ((0, 0), 8)
     );
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn no_handler_runs_again_for_the_fault_of_another() {
-    let deferred = "UPDATE cart SET note = 'equal' WHERE id = '3';
-        INSERT INTO cart (id, total, note, history, version) VALUES ('x', 1, 'equal', '[]', 1);
-        ALTER TABLE cart ADD UNIQUE (note, total) DEFERRABLE INITIALLY DEFERRED";
-    for (last, sql, calls_of_faulty, total) in [
-        (Fail, "SELECT 1", 1, 7),
-        (Panic, "SELECT 1", 1, 7),
-        (
-            Schedule,
-            "UPDATE cart SET total = 10, version = 2 WHERE id = '3'",
-            2,
-            18,
-        ),
-        // A failed commit is repeated once, because it could have been successful.
-        (
-            Schedule,
-            "ALTER TABLE cart ADD CHECK (id <> '3' OR total = 0)",
-            2,
-            7,
-        ),
-        (Schedule, deferred, 2, 8),
-    ] {
-        let fixture = database().await;
-        let shop = Shop::ordinary(&fixture.outbox, sharing()).await;
-        let mut messages = for_carts(8, &[Add, Gate]);
-        messages[3] = asked([(Add, 3), (Gate, 3), (last, 3)]);
-        let interfere = async || {
-            shop.wait_for_calls(8).await;
-            fixture.run_sql(sql).await;
-            shop.open_gate(0).await;
-        };
-        assert_eq!(
-            shop.handle(&messages, interfere).await,
-            7 + calls_of_faulty,
-            "{last:?} {sql}"
-        );
-        shop.stop().await;
-        assert_eq!(fixture.number(TOTAL).await, total, "{last:?} {sql}");
-        assert_eq!(
-            fixture.events().await + 1,
-            fixture.number("SELECT count(*) FROM inbox_message").await
-        );
-    }
 }
 
 /// The other transaction stays open until all other messages are committed.
@@ -518,5 +381,146 @@ async fn a_grouped_handler_that_blocks_on_its_unit_of_work_runs_alone() {
         let (calls, ()) = tokio::join!(together, fixture.wait_for(TOTAL, 8));
         assert_eq!((calls, shop.stop().await), (16, (0, 0)));
         assert_eq!(fixture.events().await, events);
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn no_handler_runs_again_for_the_fault_of_another() {
+        let deferred = "UPDATE cart SET note = 'equal' WHERE id = '3';
+        INSERT INTO cart (id, total, note, history, version) VALUES ('x', 1, 'equal', '[]', 1);
+        ALTER TABLE cart ADD UNIQUE (note, total) DEFERRABLE INITIALLY DEFERRED";
+        for (last, sql, calls_of_faulty, total) in [
+            (Fail, "SELECT 1", 1, 7),
+            (Panic, "SELECT 1", 1, 7),
+            (
+                Schedule,
+                "UPDATE cart SET total = 10, version = 2 WHERE id = '3'",
+                2,
+                18,
+            ),
+            // A failed commit is repeated once, because it could have been successful.
+            (
+                Schedule,
+                "ALTER TABLE cart ADD CHECK (id <> '3' OR total = 0)",
+                2,
+                7,
+            ),
+            (Schedule, deferred, 2, 8),
+        ] {
+            let fixture = database().await;
+            let shop = Shop::ordinary(&fixture.outbox, sharing()).await;
+            let mut messages = for_carts(8, &[Add, Gate]);
+            messages[3] = asked([(Add, 3), (Gate, 3), (last, 3)]);
+            let interfere = async || {
+                shop.wait_for_calls(8).await;
+                fixture.run_sql(sql).await;
+                shop.open_gate(0).await;
+            };
+            assert_eq!(
+                shop.handle(&messages, interfere).await,
+                7 + calls_of_faulty,
+                "{last:?} {sql}"
+            );
+            shop.stop().await;
+            assert_eq!(fixture.number(TOTAL).await, total, "{last:?} {sql}");
+            assert_eq!(
+                fixture.events().await + 1,
+                fixture.number("SELECT count(*) FROM inbox_message").await
+            );
+        }
+    }
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn only_settings_that_allow_it_share_a_commit() {
+        let trigger = |body: &str| {
+            format!(
+            "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN {body}; RETURN NEW; END';
+             CREATE TRIGGER t BEFORE UPDATE ON cart FOR EACH ROW EXECUTE FUNCTION f()"
+        )
+        };
+        let on_partition = trigger("DELETE FROM line")
+        + "; ALTER TABLE cart RENAME TO part; CREATE TABLE cart (LIKE part INCLUDING ALL) PARTITION BY LIST (id);
+           ALTER TABLE cart ATTACH PARTITION part DEFAULT";
+        let isolation = "DO $$ BEGIN EXECUTE format(
+        'ALTER DATABASE %I SET default_transaction_isolation = %L', current_database(), 'repeatable read'
+    ); END $$";
+        for (sql, options, pool, commits) in [
+            ("SELECT 1", sharing(), 10, 1),
+            (&trigger("NEW.note := now()"), sharing(), 10, 1),
+            (&trigger("DELETE FROM line"), sharing(), 10, 4),
+            (&on_partition, sharing(), 10, 4),
+            (isolation, sharing(), 10, 4),
+            ("SELECT 1", consumer_options(), 10, 4),
+            ("SELECT 1", sharing().without_shared_commits(), 10, 4),
+            ("SELECT 1", sharing().concurrency(4), 6, 4),
+        ] {
+            let fixture = database().await;
+            fixture.run_sql(sql).await;
+            let pool = PgPoolOptions::new()
+                .max_connections(pool)
+                .connect(&fixture.url)
+                .await
+                .unwrap();
+            let shop = Shop::ordinary(&Outbox::new("test", pool), options.clone()).await;
+            assert_eq!(
+                shop.handle(&for_carts(4, &[Add, Gate]), async || shop
+                    .open_gate(4)
+                    .await)
+                    .await,
+                4
+            );
+            assert_eq!(shop.stop().await, (0, 0));
+            assert_eq!(
+                (
+                    fixture.number(COMMITS).await - 1,
+                    fixture.number(TOTAL).await
+                ),
+                (commits, 4),
+                "{sql} {options:?}"
+            );
+        }
+    }
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn random_shared_commits_equal_single_transactions() {
+        let fixture = database().await;
+        let reference = database().await;
+        let shared = Shop::ordinary(&fixture.outbox, consumer_options().concurrency(6)).await;
+        let single = Shop::ordinary(
+            &reference.outbox,
+            consumer_options().without_shared_commits().batch_size(1),
+        )
+        .await;
+        let mut rng = rng();
+        let mut sequence = 0;
+        let usual = [Count(1), Count(2), Note, AddLine, Read, Schedule, Receipt];
+        let rare = [CountLocked, Remove, Connection];
+        // Each lane has its own carts, so the result does not depend on the order of the lanes. All read cart 0.
+        let messages = Vec::from_iter((0..300).map(|_| {
+            let lane = rng.usize(0..80);
+            let mut message = asked((0..rng.usize(0..4)).map(|cart| match rng.usize(0..50) {
+                0 => (rare[rng.usize(0..rare.len())], format!("{lane}.0")),
+                1..10 => (Read, "0".to_owned()),
+                _ => (usual[rng.usize(0..usual.len())], format!("{lane}.{cart}")),
+            }));
+            let source = message.metadata.aggregate.as_mut().unwrap();
+            sequence += 1;
+            (source.aggregate_id, source.sequence) = (lane.to_string(), sequence);
+            message
+        }));
+        for shop in [shared, single] {
+            assert_eq!(shop.handle(&messages, async || {}).await, 300);
+            assert_eq!(shop.handle(&messages, async || {}).await, 0);
+            assert_eq!(shop.stop().await, (0, 0));
+        }
+        assert_eq!(content(&fixture).await, content(&reference).await);
+        assert_eq!(reference.number(COMMITS).await, 301);
+        assert!(fixture.number(COMMITS).await < 301);
     }
 }

@@ -131,44 +131,6 @@ async fn the_start_names_the_attribute_or_the_database_that_prevents_sharing() {
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn work_that_prevents_sharing_is_logged_once_with_its_reason() {
-    let trigger = "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN DELETE FROM line; RETURN NEW; END';
-                   CREATE TRIGGER t BEFORE UPDATE ON cart FOR EACH ROW EXECUTE FUNCTION f()";
-    let sets_version = trigger.replace("DELETE FROM line", "NEW.version := OLD.version + 1");
-    for (sql, steps, reason) in [
-        ("SELECT 1", vec![Add], None),
-        ("SELECT 1", vec![], Some("saved and raised nothing")),
-        ("SELECT 1", vec![Add, Connection], Some("its own SQL")),
-        ("SELECT 1", vec![CountLocked], Some("`get_for_update`")),
-        ("SELECT 1", vec![AddLine], None),
-        ("SELECT 1", vec![Remove], Some("removes an aggregate")),
-        ("SELECT 1", vec![Read; 51], Some("more than 50 events")),
-        (trigger, vec![Add], Some("trigger runs a statement")),
-        (
-            &sets_version,
-            vec![Add],
-            Some("`WHEN (NEW.version = OLD.version)`"),
-        ),
-    ] {
-        let ((log, _guard), fixture) = (Log::record(), database().await);
-        fixture.run_sql(sql).await;
-        let shop = Shop::start_with(&fixture.outbox, sharing(), |name| name == "shared");
-        shop.handle(&for_carts(8, &steps), async || {}).await;
-        assert_eq!(shop.stop().await, (0, 0));
-        let lines = lines_with(&log, "can't share");
-        assert_eq!(
-            lines.len(),
-            usize::from(reason.is_some()),
-            "{steps:?} {lines:?}"
-        );
-        for (line, reason) in lines.iter().zip(reason) {
-            assert!(line.contains(PLAY) && line.contains(reason), "{line}");
-        }
-    }
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
 async fn a_higher_isolation_level_is_logged_once() {
     let ((log, _guard), fixture) = (Log::record(), database().await);
     let isolation = "DO $$ BEGIN EXECUTE format(
@@ -204,4 +166,46 @@ async fn each_message_counts_for_its_way() {
     shop.together(&messages).await;
     shop.stop().await;
     assert_eq!(ways(&recorded), "1 alone, 1 batch, 3 grouped");
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn work_that_prevents_sharing_is_logged_once_with_its_reason() {
+        let trigger = "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN DELETE FROM line; RETURN NEW; END';
+                   CREATE TRIGGER t BEFORE UPDATE ON cart FOR EACH ROW EXECUTE FUNCTION f()";
+        let sets_version = trigger.replace("DELETE FROM line", "NEW.version := OLD.version + 1");
+        for (sql, steps, reason) in [
+            ("SELECT 1", vec![Add], None),
+            ("SELECT 1", vec![], Some("saved and raised nothing")),
+            ("SELECT 1", vec![Add, Connection], Some("its own SQL")),
+            ("SELECT 1", vec![CountLocked], Some("`get_for_update`")),
+            ("SELECT 1", vec![AddLine], None),
+            ("SELECT 1", vec![Remove], Some("removes an aggregate")),
+            ("SELECT 1", vec![Read; 51], Some("more than 50 events")),
+            (trigger, vec![Add], Some("trigger runs a statement")),
+            (
+                &sets_version,
+                vec![Add],
+                Some("`WHEN (NEW.version = OLD.version)`"),
+            ),
+        ] {
+            let ((log, _guard), fixture) = (Log::record(), database().await);
+            fixture.run_sql(sql).await;
+            let shop = Shop::start_with(&fixture.outbox, sharing(), |name| name == "shared");
+            shop.handle(&for_carts(8, &steps), async || {}).await;
+            assert_eq!(shop.stop().await, (0, 0));
+            let lines = lines_with(&log, "can't share");
+            assert_eq!(
+                lines.len(),
+                usize::from(reason.is_some()),
+                "{steps:?} {lines:?}"
+            );
+            for (line, reason) in lines.iter().zip(reason) {
+                assert!(line.contains(PLAY) && line.contains(reason), "{line}");
+            }
+        }
+    }
 }

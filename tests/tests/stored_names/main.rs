@@ -10,15 +10,16 @@ use outbox_tests::{Fixture, Log, on_each_database};
 use self::program::{Db, NAMES, Stay, add_release, book, outbox, rewrite, run_once, stage, start};
 
 on_each_database!(
-    #[ci(all)]
+    #[slow(mysql)]
     a_dangerous_change_is_refused_until_it_is_accepted,
-    #[ci(all)]
+    #[mysql]
     a_harmless_change_passes_without_a_word,
+    #[slow]
     only_the_crates_of_the_program_count,
     a_release_that_has_started_always_starts,
-    #[ci(all)]
+    #[mysql]
     without_stored_names_the_waiting_events_are_compared,
-    #[ci(all)]
+    #[slow(mysql)]
     another_prefix_must_not_leave_the_outbox_behind,
     #[ci(all)]
     the_check_of_rows_finds_a_renamed_key,

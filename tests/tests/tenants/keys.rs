@@ -9,7 +9,7 @@ use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use crate::shop::*;
 
 on_each_database!(
-    #[mysql]
+    #[slow(mysql)]
     two_tenants_with_equal_ids_run_the_whole_process,
     #[mysql]
     unique_values_count_once_for_all_tenants,
@@ -19,7 +19,7 @@ on_each_database!(
     a_job_without_a_tenant_starts_work_for_each,
     #[mysql]
     a_saga_refuses_the_message_of_another_tenant,
-    #[mysql]
+    #[slow(mysql)]
     a_running_service_gets_tenants_and_repeats_nothing,
     #[mysql]
     a_redelivery_is_recognised_after_its_key_got_the_tenant,

@@ -11,10 +11,10 @@ use outbox_tests::{Fixture, on_each_database};
 on_each_database!(
     #[ci(all)]
     fifty_commands_on_one_aggregate_each_take_effect_once,
-    #[ci(sqlite, postgres)]
     fifty_transactions_on_two_aggregates_each_take_effect_once,
     an_error_stores_nothing,
     one_of_several_commands_with_one_version_succeeds,
+    #[slow]
     repeated_requests_get_the_first_value,
     a_conflict_is_repeated_whatever_the_error_type,
     a_second_copy_is_no_conflict,

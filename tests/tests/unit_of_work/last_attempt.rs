@@ -14,7 +14,7 @@ use sqlx::Postgres;
 use sqlx::pool::PoolOptions;
 
 on_each_database!(
-    #[ci(all)]
+    #[slow(mysql)]
     an_attempt_that_waits_for_its_own_lock_ends_with_a_conflict,
     an_aggregate_can_be_saved_by_another_unit_of_work,
 );
@@ -27,7 +27,7 @@ mod servers {
         each_load_locks_only_the_conflicting_row_in_the_last_attempt,
         #[ci(all)]
         the_last_attempt_waits_for_a_writer_and_sees_its_children,
-        #[ci(all)]
+        #[slow(mysql)]
         the_wait_ends_with_a_conflict,
         all_saved_aggregates_are_locked_in_the_order_of_commits,
         a_request_with_a_key_is_locked_too,

@@ -14,7 +14,7 @@ on_each_database!(
     rows_are_kept_by_age_and_by_floor,
     #[ci(all)]
     one_instance_cleans_at_a_time,
-    #[ci(all)]
+    #[slow(mysql)]
     an_app_cleans_if_configured,
 );
 

@@ -65,26 +65,6 @@ async fn a_queue_of_another_type_is_reported_with_the_remedy() {
     assert_eq!(sequence(&reader.next().await.unwrap().unwrap()), 1);
 }
 
-/// Readers are not notified, because their queues still exist. The relay is a separate process, and
-/// a reader of half of the partitions declares the exchange again.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs RabbitMQ"]
-async fn an_exchange_that_was_deleted_is_bound_again() {
-    let env = BrokerEnv::<RabbitMq>::shared();
-    let mut first = half(&env, 0..2).await;
-    // So that they don't look after their bindings at the same moment.
-    tokio::time::sleep(Duration::from_secs(4)).await;
-    let mut second = half(&env, 2..4).await;
-    let relay = rabbit(&env);
-    publish(&relay, &one_of_each(1)).await;
-    delete_and_wait_until_redeclared(&env).await;
-    publish_as_a_relay(&relay, one_of_each(2)).await;
-    first.append(&mut second);
-    let mut arrived = take(&mut first, 2 * AGGREGATES).await;
-    arrived.sort_unstable();
-    assert_eq!(arrived, [[1; AGGREGATES], [2; AGGREGATES]].concat());
-}
-
 const AGGREGATES: usize = 40;
 
 /// One message per aggregate, with enough aggregates to use all partitions.
@@ -347,5 +327,25 @@ mod slow {
         // And what is our own flows on.
         publish(&broker, &one_of_each(3)).await;
         assert_eq!(take(&mut readers, AGGREGATES).await, [3; AGGREGATES]);
+    }
+
+    /// Readers are not notified, because their queues still exist. The relay is a separate process, and
+    /// a reader of half of the partitions declares the exchange again.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs RabbitMQ"]
+    async fn an_exchange_that_was_deleted_is_bound_again() {
+        let env = BrokerEnv::<RabbitMq>::shared();
+        let mut first = half(&env, 0..2).await;
+        // So that they don't look after their bindings at the same moment.
+        tokio::time::sleep(Duration::from_secs(4)).await;
+        let mut second = half(&env, 2..4).await;
+        let relay = rabbit(&env);
+        publish(&relay, &one_of_each(1)).await;
+        delete_and_wait_until_redeclared(&env).await;
+        publish_as_a_relay(&relay, one_of_each(2)).await;
+        first.append(&mut second);
+        let mut arrived = take(&mut first, 2 * AGGREGATES).await;
+        arrived.sort_unstable();
+        assert_eq!(arrived, [[1; AGGREGATES], [2; AGGREGATES]].concat());
     }
 }

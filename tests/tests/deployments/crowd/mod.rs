@@ -287,18 +287,6 @@ impl<DB: TestDatabase> Service<DB> {
     }
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn orders_pass_long_jobs_after_a_deployment_and_kills() {
-    let shape = Shape {
-        bursts: 0,
-        copies: 0,
-        others: vec![MAIL, EXPORT, REPORT, ADDED],
-        steps: vec![Step::Mails, Step::Deploy, Step::Kill, Step::Kill],
-    };
-    Box::pin(play(outbox_tests::postgres().await, shape)).await;
-}
-
 mod slow {
     use super::*;
 
@@ -310,6 +298,18 @@ mod slow {
             copies: 0,
             others: Vec::new(),
             steps: vec![Step::Bursts],
+        };
+        Box::pin(play(outbox_tests::postgres().await, shape)).await;
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn orders_pass_long_jobs_after_a_deployment_and_kills() {
+        let shape = Shape {
+            bursts: 0,
+            copies: 0,
+            others: vec![MAIL, EXPORT, REPORT, ADDED],
+            steps: vec![Step::Mails, Step::Deploy, Step::Kill, Step::Kill],
         };
         Box::pin(play(outbox_tests::postgres().await, shape)).await;
     }

@@ -17,7 +17,9 @@ use crate::program::{BILLING, SHOP};
 use crate::site::{Site, SiteDb, note, start, stop};
 
 on_each_database!(
+    #[slow]
     an_invalid_row_is_a_dead_letter_that_names_it_until_its_discard,
+    #[slow]
     ids_that_are_used_again_below_a_stopped_reader_skip_nothing,
 );
 

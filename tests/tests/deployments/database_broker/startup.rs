@@ -9,7 +9,9 @@ use crate::program::{BILLING, SHOP, selection};
 use crate::site::{Site, SiteDb, start, stop};
 
 on_each_database!(
+    #[slow]
     the_outbox_of_another_service_needs_only_the_migrations_of_readers,
+    #[slow]
     parked_events_of_the_relay_prevent_the_switch,
 );
 

@@ -19,27 +19,31 @@ use crate::settings::{DAY, age};
 use crate::site::{note, start};
 
 on_each_database!(
-    #[mysql]
+    #[slow(mysql)]
     only_the_new_orders_get_a_mail,
-    #[mysql]
+    #[slow(mysql)]
     an_interrupted_move_of_several_pages_is_repeated,
-    #[mysql]
+    #[slow(mysql)]
     an_old_event_does_not_overwrite_a_newer_one,
-    #[ci(all)]
+    #[slow(mysql)]
     an_ended_saga_does_not_start_again,
-    #[ci(all)]
+    #[slow(mysql)]
     an_answered_call_is_not_made_again,
-    #[ci(all)]
+    #[slow(mysql)]
     a_discarded_message_stays_discarded,
-    #[ci(all)]
+    #[slow(mysql)]
     a_cancelled_job_stays_cancelled,
-    #[ci(all)]
+    #[slow(mysql)]
     keys_begin_a_new_lifetime,
-    #[mysql]
+    #[slow(mysql)]
     a_consumer_without_its_keys_does_not_start,
+    #[slow]
     a_renamed_consumer_keeps_its_names,
+    #[slow]
     tenants_keep_their_keys,
+    #[slow]
     an_existing_service_misses_no_event,
+    #[slow]
     a_service_that_started_too_early_repeats_no_further_mail,
 );
 

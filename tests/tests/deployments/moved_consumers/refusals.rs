@@ -14,11 +14,11 @@ use crate::site::{note, start};
 on_each_database!(
     a_wrong_name_or_outbox_is_refused,
     a_consumer_that_runs_or_is_paused_is_refused,
-    #[ci(all)]
+    #[mysql]
     an_unsettled_call_is_refused,
-    #[mysql]
+    #[slow(mysql)]
     events_that_have_outlived_their_keys_are_refused,
-    #[mysql]
+    #[slow(mysql)]
     events_from_before_the_consumer_are_refused,
 );
 
@@ -119,30 +119,6 @@ async fn events_from_before_the_consumer_are_refused<DB: TestDatabase>(shop: Fix
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn a_message_that_is_handled_during_the_move_fails_it() {
-    let both = Services::new(postgres().await).await;
-    both.buy(0..1).await;
-    both.run_old("move.letter").await;
-    let mut lock = both.mailer.pool.begin().await.unwrap();
-    let locked = sqlx::raw_sql("LOCK TABLE inbox_saga").execute(&mut *lock);
-    locked.await.unwrap();
-    let rollback = async {
-        both.mailer.wait_for(KEYS, 1).await;
-        both.buy(1..2).await;
-        assert_eq!(both.run_old("move.letter").await, [1]);
-        lock.rollback().await.unwrap();
-    };
-    let (moved, ()) = tokio::join!(both.step("move.letter"), rollback);
-    assert!(
-        matches!(moved, Err(OperationError::Refused(_))),
-        "{moved:?}"
-    );
-    both.step("move.letter").await.unwrap();
-    assert_eq!(both.run_moved("move.letter").await, [0; 0]);
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
 async fn a_reader_starts_without_a_privilege_on_the_other_list() {
     let both = Services::new(postgres().await).await;
     both.run_old("move.letter").await;
@@ -162,4 +138,32 @@ async fn a_reader_starts_without_a_privilege_on_the_other_list() {
     both.buy(0..1).await;
     let mailer = both.moved("move.letter").broker(broker);
     assert_eq!(both.run(mailer, &both.mailer).await, [0]);
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_message_that_is_handled_during_the_move_fails_it() {
+        let both = Services::new(postgres().await).await;
+        both.buy(0..1).await;
+        both.run_old("move.letter").await;
+        let mut lock = both.mailer.pool.begin().await.unwrap();
+        let locked = sqlx::raw_sql("LOCK TABLE inbox_saga").execute(&mut *lock);
+        locked.await.unwrap();
+        let rollback = async {
+            both.mailer.wait_for(KEYS, 1).await;
+            both.buy(1..2).await;
+            assert_eq!(both.run_old("move.letter").await, [1]);
+            lock.rollback().await.unwrap();
+        };
+        let (moved, ()) = tokio::join!(both.step("move.letter"), rollback);
+        assert!(
+            matches!(moved, Err(OperationError::Refused(_))),
+            "{moved:?}"
+        );
+        both.step("move.letter").await.unwrap();
+        assert_eq!(both.run_moved("move.letter").await, [0; 0]);
+    }
 }

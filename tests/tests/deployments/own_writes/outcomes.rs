@@ -15,7 +15,7 @@ use crate::settings::{DAY, age, app};
 use crate::site::{Site, SiteDb, note, start};
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     each_waiter_gets_the_outcome_of_its_own_events,
     written_events_count_unless_they_are_rolled_back,
     a_repeated_request_waits_for_the_events_of_the_first,

@@ -9,7 +9,7 @@ use crate::program::{BILLING, SHOP};
 use crate::site::{Site, SiteDb, start};
 
 on_each_database!(
-    #[mysql]
+    #[slow(mysql)]
     only_a_new_consumer_without_start_skips_the_earlier_events,
     an_announced_consumer_misses_no_event,
     the_backlog_of_a_known_outbox_reaches_a_new_consumer,

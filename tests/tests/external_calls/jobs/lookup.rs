@@ -6,7 +6,7 @@ use super::*;
 use crate::counted::Counted;
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     a_job_reads_as_many_rows_in_a_large_transaction_as_in_a_small_one,
     #[slow(mysql)]
     a_job_reads_as_many_rows_among_100_000_jobs,

@@ -10,9 +10,10 @@ use super::*;
 use outbox_tests::raise;
 
 on_each_database!(
-    #[ci(all)]
+    #[slow(mysql)]
     a_running_call_is_listed_and_not_late,
     a_mail_is_parked_before_a_slow_handler_of_its_event_runs,
+    #[slow]
     calls_behind_a_long_one_name_its_concurrency,
 );
 

@@ -16,7 +16,7 @@ use tokio::time::sleep;
 use super::*;
 
 on_each_database!(
-    #[mysql]
+    #[slow(mysql)]
     poisoned_messages_become_dead_letters_and_the_job_beside_them_does_not,
     #[slow(mysql)]
     a_long_poisoned_job_becomes_a_dead_letter_and_the_job_beside_it_does_not,
@@ -26,8 +26,11 @@ mod handlers {
     use super::*;
 
     on_database_servers!(
+        #[slow]
         a_handler_that_another_worker_still_runs_is_not_suspected,
+        #[slow]
         a_suspect_that_waits_for_a_long_one_keeps_no_permit,
+        #[slow]
         a_suspect_that_is_parked_while_it_waits_stays_watched,
         a_waiting_suspect_does_not_wait_for_its_own_row,
     );

@@ -7,8 +7,11 @@ use tokio::time::sleep;
 use super::*;
 
 on_database_servers!(
+    #[slow]
     an_added_worker_takes_jobs_that_the_first_one_has_prefetched,
+    #[slow]
     the_jobs_of_the_first_worker_do_not_use_up_the_permits_of_the_second,
+    #[slow]
     a_worker_that_regains_its_lease_keeps_the_order_behind_a_job,
 );
 

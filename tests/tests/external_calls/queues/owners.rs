@@ -11,11 +11,11 @@ on_each_database!(
     #[ci(all)]
     a_job_commits_with_the_transaction_of_the_user,
     no_job_of_another_owner_or_tenant_is_shown_or_changed,
-    #[ci(all)]
+    #[slow(mysql)]
     jobs_are_listed_and_counted_by_state_also_after_retention,
-    #[mysql]
+    #[slow(mysql)]
     cancel_all_stops_waiting_and_running_jobs,
-    #[ci(all)]
+    #[mysql]
     run_now_ends_a_delay_a_backoff_and_a_wait,
     a_requeued_job_continues_from_its_progress,
     bad_input_is_refused_with_its_limit,

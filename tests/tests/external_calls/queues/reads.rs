@@ -8,7 +8,7 @@ use super::*;
 use crate::counted::Counted;
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     a_page_a_job_and_a_choice_read_no_more_rows_beside_2_000_jobs,
 );
 

@@ -126,37 +126,6 @@ async fn trips(fixture: &Fixture<Postgres>, batch: usize, consumer: &'static str
     count
 }
 
-/// There are some more round trips: for a small first batch, to prepare statements, and for background tasks.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn a_message_costs_few_round_trips_and_in_a_batch_only_its_own() {
-    for (batch, consumer, least) in [
-        // The claim, the UPDATE, and the commit with the beginning of the next transaction.
-        (1, "batch.rows", 3 * 100),
-        // The UPDATE. There is a claim and a commit for fifty.
-        (50, "batch.rows", 100),
-        // The claim, the UPDATE, the event with the check of the transaction, the commit.
-        (1, "batch.raising", 4 * 100),
-        (50, "batch.raising", 2 * 100),
-        // A claim, an UPDATE and a commit for fifty.
-        (50, "batch.all-rows", 3 * 2),
-        // The claim, the load, the write with its event, the commit.
-        (1, SUM, 4 * 100),
-        // The load and the write.
-        (50, SUM, 2 * 100),
-    ] {
-        let fixture = postgres().await;
-        open_rows(&fixture).await;
-        let _ledger = Ledger::open(&fixture).await;
-        let trips = trips(&fixture, batch, consumer).await;
-        assert!(
-            (least..least + 50).contains(&trips),
-            "{consumer} in {batch}: {trips}"
-        );
-        assert_eq!(crate::support::inbox(&fixture).await, 120);
-    }
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
 async fn a_swallowed_failure_rolls_back_the_batch_and_parks_one() {
@@ -203,29 +172,6 @@ async fn costs_its_own_message_only(consumer: &'static str, cents: i64) -> Fixtu
     assert_eq!(sum(&fixture).await, 19);
     assert_eq!(crate::support::inbox(&fixture).await, 19);
     fixture
-}
-
-/// Two instances whose batches take the same rows in opposite orders.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn batches_that_lock_each_others_rows_finish() {
-    let fixture = postgres().await;
-    open_rows(&fixture).await;
-    let ledger = Ledger::default();
-    let options = options().concurrency(2).batch_all(10);
-    let instances = [(); 2].map(|()| ledger.consume(&fixture, options.clone(), &["batch.rows"]));
-    let up = about((0..200).map(|n| n % 10));
-    let down = about((0..200).map(|n| 9 - n % 10));
-    let [(first, one), (second, other)] = instances;
-    tokio::join!(
-        all_acknowledged(&first, &up),
-        all_acknowledged(&second, &down)
-    );
-    eventually!(one.consumer.counts().handled + other.consumer.counts().handled == 400);
-    one.stop().await.unwrap();
-    other.stop().await.unwrap();
-    assert_eq!(sum(&fixture).await, 400);
-    assert_eq!(crate::support::parked(&fixture).await, 0);
 }
 
 /// Only the log of the current thread is recorded.
@@ -330,5 +276,60 @@ mod slow {
             "nothing was killed midway: {counts:?}"
         );
         ledger.balances(&fixture, &messages, 2).await;
+    }
+
+    /// There are some more round trips: for a small first batch, to prepare statements, and for background tasks.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_message_costs_few_round_trips_and_in_a_batch_only_its_own() {
+        for (batch, consumer, least) in [
+            // The claim, the UPDATE, and the commit with the beginning of the next transaction.
+            (1, "batch.rows", 3 * 100),
+            // The UPDATE. There is a claim and a commit for fifty.
+            (50, "batch.rows", 100),
+            // The claim, the UPDATE, the event with the check of the transaction, the commit.
+            (1, "batch.raising", 4 * 100),
+            (50, "batch.raising", 2 * 100),
+            // A claim, an UPDATE and a commit for fifty.
+            (50, "batch.all-rows", 3 * 2),
+            // The claim, the load, the write with its event, the commit.
+            (1, SUM, 4 * 100),
+            // The load and the write.
+            (50, SUM, 2 * 100),
+        ] {
+            let fixture = postgres().await;
+            open_rows(&fixture).await;
+            let _ledger = Ledger::open(&fixture).await;
+            let trips = trips(&fixture, batch, consumer).await;
+            assert!(
+                (least..least + 50).contains(&trips),
+                "{consumer} in {batch}: {trips}"
+            );
+            assert_eq!(crate::support::inbox(&fixture).await, 120);
+        }
+    }
+
+    /// Two instances whose batches take the same rows in opposite orders.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn batches_that_lock_each_others_rows_finish() {
+        let fixture = postgres().await;
+        open_rows(&fixture).await;
+        let ledger = Ledger::default();
+        let options = options().concurrency(2).batch_all(10);
+        let instances =
+            [(); 2].map(|()| ledger.consume(&fixture, options.clone(), &["batch.rows"]));
+        let up = about((0..200).map(|n| n % 10));
+        let down = about((0..200).map(|n| 9 - n % 10));
+        let [(first, one), (second, other)] = instances;
+        tokio::join!(
+            all_acknowledged(&first, &up),
+            all_acknowledged(&second, &down)
+        );
+        eventually!(one.consumer.counts().handled + other.consumer.counts().handled == 400);
+        one.stop().await.unwrap();
+        other.stop().await.unwrap();
+        assert_eq!(sum(&fixture).await, 400);
+        assert_eq!(crate::support::parked(&fixture).await, 0);
     }
 }

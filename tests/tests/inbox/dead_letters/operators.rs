@@ -11,6 +11,7 @@ use sqlx::postgres::PgPoolOptions;
 use crate::dead_letters::stock::{DISCARDED, Parked, count, fill, inbox, note, relay};
 
 on_each_database!(
+    #[slow]
     one_of_several_operators_wins_each_message,
     #[slow]
     a_run_that_is_cancelled_anywhere_has_done_whole_messages,

@@ -10,11 +10,11 @@ use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use crate::dead_letters::stock::{PAYLOAD, Parked, fill, inbox, note, relay, snapshot};
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     each_condition_of_a_filter_narrows_it,
     #[ci(all)]
     the_text_of_a_filter_is_matched_literally,
-    #[ci(all)]
+    #[mysql]
     pages_follow_each_other_while_messages_are_added_and_removed,
     #[ci(all)]
     a_message_is_shown_whole_and_byte_for_byte,

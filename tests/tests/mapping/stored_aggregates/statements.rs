@@ -9,7 +9,7 @@ use super::{Claim, adds_up, check, create};
 use crate::statements::counted;
 
 on_each_database!(
-    #[ci(all)]
+    #[mysql]
     many_children_make_a_page_smaller
 );
 

@@ -13,8 +13,11 @@ use outbox_tests::{
 };
 
 on_each_database!(
+    #[slow]
     more_rows_than_the_ceiling_degrade_the_health_until_they_are_published,
+    #[slow]
     an_old_row_degrades_the_health_until_it_is_published,
+    #[slow]
     parked_messages_are_not_pending,
     a_query_stops_at_its_limit,
     a_republished_event_is_not_the_oldest,

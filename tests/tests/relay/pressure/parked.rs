@@ -9,7 +9,10 @@ use outbox_tests::{
 
 use super::bytes::{KIB, insert};
 
-on_each_database!(parked_messages_that_keep_failing_leave_bytes_for_the_log);
+on_each_database!(
+    #[slow]
+    parked_messages_that_keep_failing_leave_bytes_for_the_log
+);
 
 /// One topic is down, its messages are parked, and an operator has all of them tried at once. The
 /// relay then has more of them than it can hold, and the broker's answer to them says nothing about

@@ -11,6 +11,7 @@ use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, on_each_database};
 on_each_database!(
     #[slow]
     a_cancellation_or_the_relay_wins_and_never_both,
+    #[slow]
     a_key_that_is_stored_and_scheduled_at_once_is_published_once,
 );
 

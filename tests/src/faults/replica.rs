@@ -35,15 +35,14 @@ pub(super) async fn start(primary: &Server) -> Server {
     replica
 }
 
-/// Lets a replica apply all commits so far, and then stops its replication.
-pub(super) async fn catch_up_and_stop(replica: &Server, primary: &Server) {
+/// Waits until a replica has applied all commits so far.
+pub(super) async fn catch_up(replica: &Server, primary: &Server) {
     let log = rows(primary, "SHOW BINARY LOGS")
         .await
         .pop()
         .expect("a binary log");
     let [file, size] = [0, 1].map(|column| log.get_unchecked::<&str, _>(column));
-    let wait =
-        format!("SELECT coalesce(master_pos_wait('{file}', {size}, 120) >= 0, 0); STOP REPLICA");
+    let wait = format!("SELECT coalesce(master_pos_wait('{file}', {size}, 120) >= 0, 0)");
     assert_eq!(
         texts(replica, &wait).await,
         ["1"],

@@ -111,12 +111,18 @@ async fn fail_over_and_lose_commits<DB: FaultDb>(run: &mut FaultRun<'_, DB>, sta
 async fn fail_over_to_replica<DB: FaultDb>(run: &mut FaultRun<'_, DB>, replication: Replication) {
     use crate::faults::replica;
 
+    // Each new replica applies the whole log. If the writers went on, a slower machine would have a longer one.
+    let pause_or_resume = "UPDATE control SET most_behind = -most_behind";
+    run.run_sql(pause_or_resume).await;
     let mut other = replica::start(server(run)).await;
+    replica::catch_up(&other, server(run)).await;
+    run.run_sql(pause_or_resume).await;
     wait_for_more_effects(run).await;
     if replication == Replication::Synchronous {
         replica::texts(server(run), "SET GLOBAL read_only = ON").await;
     }
-    replica::catch_up_and_stop(&other, server(run)).await;
+    replica::catch_up(&other, server(run)).await;
+    replica::texts(&other, "STOP REPLICA").await;
     let position = match replication {
         Replication::Synchronous => None,
         Replication::Asynchronous => Some(wait_for_commits_to_lose(run).await),

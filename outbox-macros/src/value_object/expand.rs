@@ -239,6 +239,7 @@ fn composite_id(value_object: &ValueObject, runtime: &RuntimePath) -> TokenStrea
             const PARTS: ::core::primitive::usize = #count;
         }
 
+        #[doc(hidden)]
         #[automatically_derived]
         impl #runtime::IdParts for #ident {
             const HAS_OFFSET: ::core::primitive::bool = #(#runtime::has_offset!(#ident, __id => &__id.#fields))||*;

@@ -59,6 +59,7 @@ macro_rules! typed_id {
             }
         }
 
+        #[doc(hidden)]
         impl $crate::__private::IdParts for $name {
             const HAS_OFFSET: ::core::primitive::bool = $crate::__has_offset!($inner, __id => __id);
         }

@@ -31,6 +31,7 @@ fn the_pages_of_a_model_show_no_helpers() {
         ("struct.Line", "impl Child for Line"),
         ("struct.Money", "impl ValueObject for Money"),
         ("struct.ShelfId", "impl Display for ShelfId"),
+        ("struct.OrderId", "impl Display for OrderId"),
         ("struct.Extras", "impl Debug for Extras"),
         ("enum.Progress", "impl ValueObject for Progress"),
     ] {

@@ -62,10 +62,10 @@ async fn the_relay_listens_for_the_table_that_a_hook_of_the_pool_selects() {
     fixture.wait_for(&own, 1).await;
 }
 
+#[cfg(feature = "brokers")]
 mod slow {
     use super::*;
 
-    #[cfg(feature = "brokers")]
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     #[ignore = "needs PostgreSQL"]
     async fn a_listening_connection_that_goes_silent_alone_is_replaced() {

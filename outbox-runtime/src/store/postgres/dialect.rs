@@ -101,7 +101,8 @@ impl Dialect for Postgres {
         // sqlx parses an uncached statement as the unnamed one, and runs it in a second round trip. Only a transaction
         // keeps a pooler from sending the two to different server connections. A named statement would need none, but
         // PgBouncer keeps it, and so PostgreSQL could keep its plan.
-        let mut transaction = connection.begin().await?;
+        // A plan for many rows looks expensive, and compiling it would take several times as long as running it.
+        let mut transaction = connection.begin_with("BEGIN; SET LOCAL jit = off").await?;
         let response = run_statements(&mut transaction, request).await?;
         transaction.commit().await.map(|()| response)
     }

@@ -18,6 +18,26 @@ const KEYS: &str =
     include_str!("../../../../outbox-runtime/src/store/workflows/sql/queue_keys.sql");
 const LANES: &str =
     include_str!("../../../../outbox-runtime/src/store/workflows/sql/queue_lanes.sql");
+/// The statements that find a parked message by its id, with their arguments after the consumer.
+const LOOKUPS: [(&str, &[&str]); 4] = [
+    (
+        include_str!("../../../../outbox-runtime/src/store/workflows/sql/call_parked.sql"),
+        &[NO_ID],
+    ),
+    (
+        include_str!("../../../../outbox-runtime/src/store/parking/sql/failure_add.sql"),
+        &[NO_ID, "NULL", "true", "true"],
+    ),
+    (
+        include_str!("../../../../outbox-runtime/src/store/parking/sql/parked_finish.sql"),
+        &[NO_ID],
+    ),
+    (
+        include_str!("../../../../outbox-runtime/src/store/parking/sql/park_check.sql"),
+        &["'key'", NO_ID, "NULL"],
+    ),
+];
+const NO_ID: &str = "'00000000-0000-4000-8000-000000000000'";
 
 /// The owner whose jobs are read. Its customer is `small`.
 const OWNER: i64 = 7;
@@ -127,12 +147,17 @@ fn statement<DB: Backend>(file: &str, arguments: &[&str]) -> String {
     sql
 }
 
-/// Runs the statements of a choice. A worker also counts parked messages on a timer, which would hide what these read.
+/// Runs the statements of a choice, and the lookups of its job. A worker also counts parked messages on a timer, which would hide what these read.
 async fn choose<DB: TestDatabase>(outbox: &Outbox<DB>) {
     let consumer = "'queue.fair'";
     let mut statements = vec![statement::<DB>(PLACES, &[consumer])];
     for key in ["''", "'large'", "'small'"] {
         statements.extend([KEYS, LANES].map(|file| statement::<DB>(file, &[consumer, key, "4"])));
+    }
+    // Only on SQLite can each of them run as one text.
+    let lookups = if DB::NAME == "SQLite" { 4 } else { 1 };
+    for (file, arguments) in &LOOKUPS[..lookups] {
+        statements.push(statement::<DB>(file, &[&[consumer], *arguments].concat()));
     }
     let mut connection = outbox.pool().acquire().await.unwrap();
     for sql in statements {
@@ -215,4 +240,19 @@ async fn a_page_and_a_job_need_a_fixed_number_of_statements_on_postgres() {
     assert_eq!(round_trips(50).await, of_one);
     add_many(&fixture, 2_000).await;
     assert_eq!(round_trips(50).await, of_one);
+}
+
+/// For some thousand jobs, compiling the statement would take longer than running it.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
+async fn the_states_of_jobs_are_read_without_jit_and_the_connection_keeps_its_setting() {
+    let fixture = outbox_tests::postgres().await;
+    add_few(&fixture).await;
+    let refuse_jit = "ALTER TABLE inbox_failure RENAME TO failures;
+        CREATE VIEW inbox_failure AS SELECT * FROM failures WHERE 1 / (current_setting('jit') = 'off')::integer = 1";
+    fixture.run_sql(refuse_jit).await;
+    let outbox = Counted::new(&fixture, "").await.outbox;
+    TestDatabase::run_sql(outbox.pool(), "SET jit = on").await;
+    list(&outbox, 50).await;
+    assert_eq!(TestDatabase::texts(outbox.pool(), "SHOW jit").await, ["on"]);
 }

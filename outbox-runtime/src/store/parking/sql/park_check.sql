@@ -4,9 +4,10 @@
 -- not on postgres
 
 -- on sqlite
+-- Without `|| ''`, a database without statistics reads all parked messages of the consumer.
 SELECT
     EXISTS (SELECT 1 FROM inbox_message WHERE consumer = ?1 AND idempotency_key = ?2),
-    EXISTS (SELECT 1 FROM outbox_parked_message WHERE message_id = ?3 AND consumer = ?1 AND lane IS NOT NULL)
+    EXISTS (SELECT 1 FROM outbox_parked_message WHERE message_id = ?3 AND consumer || '' = ?1 AND lane IS NOT NULL)
         OR EXISTS (SELECT 1 FROM inbox_cancellation WHERE message_id = ?3 AND consumer = ?1)
         OR EXISTS (
             SELECT 1 FROM outbox_parked_message

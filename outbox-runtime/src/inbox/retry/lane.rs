@@ -170,9 +170,15 @@ impl LaneRetries {
         let slots = &self.attempts.admission.slots;
         let handler = self.context.handlers.of_lane(lane);
         let call = handler.and_then(|one| one.registration.after);
+        let queue = self.calls.queues.get(&*lane.consumer);
         let is_busy = self.context.connections.is_awaited()
+            || queue.is_some_and(|queue| queue.has_backlog())
             || !slots.of(&lane.consumer).has_free_slot()
             || call.is_some_and(|call| !slots.of_call(call.name).has_free_slot());
+        if let Some(queue) = queue.filter(|_| is_busy) {
+            queue.free_slot(lane);
+            self.context.parked.notify_one();
+        }
         is_busy && Box::pin(self.calls.new_calls.remove_lane(lane)).await
     }
 

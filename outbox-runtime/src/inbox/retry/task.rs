@@ -25,8 +25,8 @@ const MANY_LANES: usize = 500;
 const COMPARED_LANES: usize = 10_000;
 /// The number of lanes of a queue that one query takes over from another program or release.
 const UNQUEUED_LANES: usize = 8;
-/// Time between two queries while each consumer with running lanes has enough of them. Otherwise, each message that is
-/// parked or finished would cause a query, only for the other consumers.
+/// Time between two queries while each consumer with running lanes has enough of them, or has a queue that chooses the
+/// next ones. Otherwise, each message that is parked or finished would cause a query, only for the other consumers.
 const BUSY_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Retries parked messages when they are due.
@@ -79,11 +79,17 @@ impl Task for RetryTask {
         }
         let (at, consumers) = &self.last_query;
         let rest = BUSY_INTERVAL.saturating_sub(at.elapsed());
+        let (queued, others): (Vec<_>, Vec<_>) =
+            (consumers.iter().cloned()).partition(|one| self.takes_turns(one));
         if !rest.is_zero()
             && !consumers.is_empty()
-            && consumers.iter().all(|one| self.has_enough_lanes(one))
+            && others.iter().all(|one| self.has_enough_lanes(one))
         {
-            return Ok(rest);
+            let mut wait = rest;
+            for consumer in queued {
+                wait = wait.min(self.start_queued(&consumer, None).await?);
+            }
+            return Ok(wait);
         }
         let wait = self.start_due().await?;
         self.last_query = (
@@ -159,8 +165,8 @@ impl RetryTask {
         let mut queued = Vec::new();
         for consumer in self.consumers.iter().copied().chain(ended) {
             match admission.circuits.get(consumer).map(|all| all.search()) {
+                _ if self.takes_turns(consumer) => queued.push(consumer),
                 _ if admission.parks_all(consumer) => {}
-                _ if self.has_closed_queue(consumer) => queued.push(consumer),
                 Some(Search::NotFor(time)) => wait = wait.min(time),
                 Some(Search::BothEnds) => with_newest.push(consumer),
                 Some(Search::NewestEvents) => {
@@ -195,7 +201,7 @@ impl RetryTask {
             wait = wait.min(self.start(consumer, own, idle.contains(&consumer)));
         }
         for consumer in queued {
-            wait = wait.min(self.start_queued(consumer, request).await?);
+            wait = wait.min(self.start_queued(consumer, Some(request)).await?);
         }
         Ok(wait)
     }
@@ -211,17 +217,23 @@ impl RetryTask {
     }
 
     /// Whether a queue chooses the lanes of a consumer. While a circuit is open, that chooses its probes instead.
-    fn has_closed_queue(&self, consumer: &str) -> bool {
-        let circuits = self.attempts.admission.circuits.get(consumer);
-        let queue = self.calls.queues.get(consumer).zip(circuits);
+    fn takes_turns(&self, consumer: &str) -> bool {
+        let admission = &self.attempts.admission;
+        let queue = self
+            .calls
+            .queues
+            .get(consumer)
+            .zip(admission.circuits.get(consumer));
         queue.is_some_and(|(queue, circuits)| !circuits.stops(Some(queue.call_name())))
+            && !admission.parks_all(consumer)
     }
 
-    /// Starts the lanes that the queue of a consumer chooses. Returns the time until more can start.
+    /// Starts the lanes that the queue of a consumer chooses, and with a `request` takes over those of other programs.
+    /// Returns the time until more can start.
     async fn start_queued(
         &mut self,
         consumer: &str,
-        request: LaneRequest<'_>,
+        request: Option<LaneRequest<'_>>,
     ) -> Result<Duration, Error> {
         let calls = Arc::clone(&self.calls);
         let Some(queue) = calls
@@ -231,15 +243,18 @@ impl RetryTask {
         else {
             return Ok(Duration::MAX);
         };
-        let request = LaneRequest {
-            consumers: &[consumer],
-            most: UNQUEUED_LANES,
-            with_newest: &[],
-            ..request
-        };
-        let mut lanes = self.due_lanes(request).await?;
-        if lanes.is_empty() {
-            return Ok(Duration::MAX);
+        let mut lanes = Vec::new();
+        if let Some(request) = request {
+            let request = LaneRequest {
+                consumers: &[consumer],
+                most: UNQUEUED_LANES,
+                with_newest: &[],
+                ..request
+            };
+            lanes = self.due_lanes(request).await?;
+            if lanes.is_empty() {
+                return Ok(Duration::MAX);
+            }
         }
         // These only get their keys, and need no slot.
         lanes.retain(|lane| lane.needs_program && !self.running.contains(lane));

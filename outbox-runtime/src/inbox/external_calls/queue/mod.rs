@@ -102,6 +102,11 @@ impl Queue {
         self.call.name
     }
 
+    /// Whether chosen jobs wait for their claims.
+    pub(crate) fn has_backlog(&self) -> bool {
+        self.claims.available_permits() == 0
+    }
+
     /// Gives the slot of a lane to the next one, although its task has not ended.
     pub(crate) fn free_slot(&self, lane: &DueLane) {
         lock(&self.state).chosen.remove(&lane.lane);

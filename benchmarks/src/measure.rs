@@ -143,12 +143,12 @@ pub(crate) struct Side<'a> {
 }
 
 /// A side that is measured by `run`. It returns one or more figures, and an error if a result is wrong.
-pub(crate) fn side<'a, F, const N: usize>(
+pub(crate) fn side<'a, F, R: Into<Vec<f64>>>(
     name: impl Into<String>,
     mut run: impl FnMut() -> F + 'a,
 ) -> Side<'a>
 where
-    F: Future<Output = Result<[f64; N]>> + 'a,
+    F: Future<Output = Result<R>> + 'a,
 {
     let run = move || -> LocalBoxFuture<'a, _> {
         let figures = run();

@@ -42,6 +42,9 @@ mod slow {
             "instances on nats",
             "SQLite, handle",
             "MySQL, handle",
+            "PostgreSQL, start a queued job",
+            "MySQL, a saga with its timeout",
+            "SQLite, a pass beside kept keys",
         ] {
             assert!(printed.contains(what), "no row for {what:?}:\n{printed}");
         }

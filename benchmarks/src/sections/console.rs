@@ -19,7 +19,7 @@ const CONSOLES: u32 = 5;
 /// The interval of an overview that keeps refreshing.
 const REFRESH: Duration = Duration::from_secs(10);
 /// Each page, with filters that have an index and with ones that find nothing.
-const PAGES: [&str; 25] = [
+pub(super) const PAGES: [&str; 25] = [
     "overview",
     "overview?window=24h",
     "failures",
@@ -94,7 +94,7 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
 }
 
 /// Returns the milliseconds until the page is complete.
-async fn load(console: Router, page: &str) -> Result<f64> {
+pub(super) async fn load(console: Router, page: &str) -> Result<f64> {
     let started = Instant::now();
     let request = Request::get(format!("/{page}")).body(Body::empty())?;
     let response = console.oneshot(request).await?;

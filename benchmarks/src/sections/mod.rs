@@ -14,6 +14,8 @@ mod edit_loop;
 mod end_to_end;
 #[cfg(feature = "all-sections")]
 mod failover;
+#[cfg(feature = "all-sections")]
+mod features;
 mod groups;
 #[cfg(feature = "all-sections")]
 mod growth;
@@ -102,6 +104,12 @@ const ALL: &[Section] = sections! {
     "growth", "ten times the backlog, aggregates, consumers and inbox rows", growth::sizes;
     #[cfg(feature = "all-sections")]
     "scale-out", "2, 4 and 8 instances with handlers that wait", growth::instances;
+    #[cfg(feature = "all-sections")]
+    "features-postgres", "each feature at ten times its size", features::run::<sqlx::Postgres>;
+    #[cfg(feature = "all-sections")]
+    "features-mysql", "the same on MySQL or MariaDB", features::run::<sqlx::MySql>;
+    #[cfg(feature = "all-sections")]
+    "features-sqlite", "the same on SQLite", features::run::<sqlx::Sqlite>;
     "compile", "check a crate that uses the attributes", compile::run;
     "edit-loop", "build a service after one changed line", edit_loop::run;
     #[cfg(feature = "all-sections")]

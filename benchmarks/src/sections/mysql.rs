@@ -91,25 +91,34 @@ fn server_options() -> Result<MySqlConnectOptions> {
 
 /// Replaces the database of this section.
 async fn new_outbox() -> Result<Outbox<MySql>> {
+    new_pool(1).await?.close().await;
+    connect(DATABASE).await
+}
+
+/// An empty database.
+pub(super) async fn new_pool(connections: u32) -> Result<MySqlPool> {
     let server = MySqlPool::connect_with(server_options()?).await?;
     let replace = format!("DROP DATABASE IF EXISTS {DATABASE}; CREATE DATABASE {DATABASE}");
     sqlx::raw_sql(sqlx::AssertSqlSafe(replace))
         .execute(&server)
         .await?;
     server.close().await;
-    connect(DATABASE).await
+    pool(DATABASE, connections).await
 }
 
-pub(super) async fn connect(database: &str) -> Result<Outbox<MySql>> {
-    // One connection more than handlers, for the other tasks of a consumer.
-    let connections = u32::from(WORKERS) + 1;
+async fn pool(database: &str, connections: u32) -> Result<MySqlPool> {
     let options = server_options()?
         .database(database)
         .disable_statement_logging();
     let pool = MySqlPoolOptions::new()
         .min_connections(connections)
         .max_connections(connections);
-    let outbox = Outbox::new("bench", pool.connect_with(options).await?);
+    Ok(pool.connect_with(options).await?)
+}
+
+pub(super) async fn connect(database: &str) -> Result<Outbox<MySql>> {
+    // One connection more than handlers, for the other tasks of a consumer.
+    let outbox = Outbox::new("bench", pool(database, u32::from(WORKERS) + 1).await?);
     outbox.migrate().await?;
     Ok(outbox)
 }

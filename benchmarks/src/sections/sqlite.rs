@@ -37,8 +37,8 @@ async fn deposit(event: Envelope<Deposited>, uow: &mut UnitOfWork<'_, Sqlite>) -
     Ok(())
 }
 
-/// SQLite has one writer at a time, so all sides have one worker.
-pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
+/// An empty database, which lasts as long as its folder.
+pub(super) async fn new_pool() -> Result<(SqlitePool, TempDir)> {
     // Not in the folder for temporary files, which may be in memory.
     let folder = TempDir::with_prefix_in("outbox-bench-", std::env::current_dir()?)?;
     let options = SqliteConnectOptions::new()
@@ -50,6 +50,12 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
         .max_connections(8)
         .connect_with(options)
         .await?;
+    Ok((pool, folder))
+}
+
+/// SQLite has one writer at a time, so all sides have one worker.
+pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
+    let (pool, _folder) = new_pool().await?;
     let outbox = &Outbox::new("bench", pool);
     outbox.migrate().await?;
 

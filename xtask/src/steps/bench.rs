@@ -76,7 +76,7 @@ pub(crate) fn run(workspace: &Workspace, options: &BenchOptions) -> Result<bool>
             )?);
         }
     }
-    if (options.all || options.only.iter().any(|section| section == "mysql"))
+    if (options.all || options.only.iter().any(|name| name.ends_with("mysql")))
         && let Some(programs) = super::test::mysql::programs(workspace, policy, &mut report)?
     {
         let setup = setup.clone().program(programs.join("mysqld"));

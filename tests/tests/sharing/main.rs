@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing)]
 
 mod children;
+mod composite;
 mod course;
 mod keys;
 mod locks;

@@ -24,7 +24,7 @@ use std::time::Instant;
 use anyhow::{Result, ensure};
 use clap::Parser as _;
 
-use crate::comparison::{Comparison, print, print_without_goals};
+use crate::comparison::{Comparison, print};
 use crate::measure::{Bench, Scale};
 
 /// Number of runs whose median a page shows.
@@ -102,18 +102,9 @@ async fn main() -> Result<()> {
     bench.progress.finish_and_clear();
     let all = Comparison::medians(&runs);
     let answers = overview::answers(&all);
-    let (rows, tables) = match bench.is_overview {
-        true => (
-            answers
-                .iter()
-                .flat_map(|answer| answer.rows.clone())
-                .collect(),
-            overview::tables(&answers),
-        ),
-        false => (
-            all.clone(),
-            print_without_goals(&overview::others(&all)).to_string(),
-        ),
+    let rows = match bench.is_overview {
+        true => Vec::from_iter(answers.iter().flat_map(|answer| answer.rows.clone())),
+        false => all.clone(),
     };
     let with_goals = || rows.iter().filter(|row| row.has_goal());
     let met = with_goals().filter(|row| row.is_met()).count();
@@ -122,10 +113,8 @@ async fn main() -> Result<()> {
         page::compare(&file, &rows)?;
     }
     if let Some(file) = cli.page {
-        page::write(
-            &file,
-            &format!("{}\n\n{tables}", page::origin(&bench, &names)?),
-        )?;
+        let (origin, tables) = (page::origin(&bench)?, overview::tables(&answers));
+        page::write(&file, &format!("{origin}\n\n{tables}"))?;
         if let Some(readme) = cli.overview {
             let chart = file.with_file_name("images/performance.svg");
             std::fs::write(chart, chart::svg(&answers))?;

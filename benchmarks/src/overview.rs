@@ -1,7 +1,6 @@
 //! The rows of the book's page, each of which answers a question of users.
 
 use std::fmt::Write as _;
-use std::slice;
 
 use crate::comparison::{Comparison, print_without_goals};
 
@@ -48,18 +47,6 @@ pub(crate) fn answers(all: &[Comparison]) -> Vec<Answer> {
         })
     };
     ROWS.split("\n\n").skip(1).filter_map(answer).collect()
-}
-
-/// The rows that the book does not have.
-pub(crate) fn others(all: &[Comparison]) -> Vec<Comparison> {
-    let is_in_book = |row| {
-        ROWS.lines()
-            .any(|line| select(slice::from_ref(row), line).is_some())
-    };
-    all.iter()
-        .filter(|row| !is_in_book(*row))
-        .cloned()
-        .collect()
 }
 
 fn select(all: &[Comparison], line: &str) -> Option<Comparison> {
@@ -153,13 +140,6 @@ mod tests {
             "| mail as an external call",
         ];
         assert_eq!(Vec::from_iter(labels.skip(2)), expected);
-    }
-
-    #[test]
-    fn a_row_of_the_book_is_on_no_other_page() {
-        let all = ["a handler with own SQL", "a step of a saga"].map(|what| row(what, "by hand"));
-        let others = Vec::from_iter(others(&all).into_iter().map(|row| row.what));
-        assert_eq!(others, ["a step of a saga"]);
     }
 
     #[test]

@@ -14,12 +14,7 @@ const RESULTS: &str = "<!-- written by cargo xtask bench -->\n";
 const END: &str = "<!-- end of the results -->";
 
 /// A sentence with the command, the compiler and the machine.
-pub(crate) fn origin(bench: &Bench, only: &[String]) -> Result<String> {
-    let sections = match only {
-        _ if bench.is_overview => String::new(),
-        [] => " --all".to_owned(),
-        _ => format!(" --only {}", only.join(" --only ")),
-    };
+pub(crate) fn origin(bench: &Bench) -> Result<String> {
     let peers = if bench.peers.is_some() {
         ""
     } else {
@@ -31,7 +26,7 @@ pub(crate) fn origin(bench: &Bench, only: &[String]) -> Result<String> {
         .find_map(|line| line.strip_prefix("model name\t: "));
     let compiler = String::from_utf8(Command::new("rustc").arg("--version").output()?.stdout)?;
     Ok(format!(
-        "The medians of {RUNS} runs, from `cargo xtask bench{sections}{peers} --write` with version {} and Rust {} on {} cores \
+        "The medians of {RUNS} runs, from `cargo xtask bench{peers} --write` with version {} and Rust {} on {} cores \
          ({}), which also ran all servers.",
         env!("CARGO_PKG_VERSION"),
         compiler

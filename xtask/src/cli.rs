@@ -191,12 +191,12 @@ pub(crate) struct BenchOptions {
     #[arg(long)]
     pub(crate) quick: bool,
 
-    /// Write the medians of three runs into the book and the README, or with `--all` or `--only` into `benchmarks/RESULTS.md`
-    #[arg(long, conflicts_with = "quick")]
+    /// Write the medians of three runs into the book and the README
+    #[arg(long, conflicts_with_all = ["quick", "all", "only"])]
     pub(crate) write: bool,
 
     /// Name each ratio that is worse than the written one by more than its spread, and then fail
-    #[arg(long, conflicts_with = "write")]
+    #[arg(long, conflicts_with_all = ["write", "all", "only"])]
     pub(crate) compare: bool,
 
     /// Skip the comparison with other crates, which takes long to build

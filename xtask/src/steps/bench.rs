@@ -104,14 +104,11 @@ pub(crate) fn run(workspace: &Workspace, options: &BenchOptions) -> Result<bool>
     if options.quick {
         command.arg("--quick");
     }
-    let page = if options.all || !options.only.is_empty() {
-        workspace.root.join("benchmarks/RESULTS.md")
-    } else {
-        command
-            .arg("--overview")
-            .arg(workspace.root.join("README.md"));
-        workspace.root.join("book/src/performance.md")
-    };
+    if !options.all && options.only.is_empty() {
+        let readme = workspace.root.join("README.md");
+        command.arg("--overview").arg(readme);
+    }
+    let page = workspace.root.join("book/src/performance.md");
     if options.write {
         command.arg("--page").arg(&page);
     }

@@ -1,11 +1,13 @@
 //! Combined writes of children whose owners have composite ids.
 
+use std::sync::Arc;
+
 use outbox_runtime::prelude::*;
-use outbox_tests::message;
+use outbox_tests::{DeliveryOutcome, message};
 use sqlx::Postgres;
 
 use crate::shared::database;
-use crate::shop::Shop;
+use crate::shop::{Calls, Shop};
 
 #[value_object(id)]
 #[derive(Debug, Clone)]
@@ -36,9 +38,18 @@ struct Corrected {
     number: i64,
 }
 
-/// Replaces the main item, and changes the other one.
+/// Replaces the main item, and changes the other one. The number 0 waits at the gate, so that the others form a batch.
 #[idempotent_handler(key = "{message_id}", grouped)]
-async fn correct(event: Envelope<Corrected>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+async fn correct(
+    event: Envelope<Corrected>,
+    uow: &mut UnitOfWork<'_, Postgres>,
+    State(calls): State<Arc<Calls>>,
+) -> Result<()> {
+    if event.number == 0 {
+        calls.at_gate.add_permits(1);
+        calls.gate.acquire().await.unwrap().forget();
+        return Ok(());
+    }
     let (tenant, number) = (event.tenant.clone(), event.number);
     let mut bill = uow.get::<Bill>(&BillId { tenant, number }).await?;
     bill.items.retain(|item| item.id != 1);
@@ -57,11 +68,7 @@ const TABLES: &str = "
         PRIMARY KEY (tenant, bill_number, id), FOREIGN KEY (tenant, bill_number) REFERENCES bill
     );
     INSERT INTO bill SELECT tenant, n, 1, 1 FROM unnest('{blue,green}'::text[]) AS tenant, generate_series(1, 3) AS n;
-    INSERT INTO item SELECT tenant, number, id, 0 FROM bill, generate_series(1, 2) AS id;
-    CREATE SEQUENCE updates;
-    CREATE FUNCTION count_update() RETURNS trigger LANGUAGE plpgsql
-        AS $$ BEGIN PERFORM nextval('updates'); RETURN NULL; END $$;
-    CREATE TRIGGER counted AFTER UPDATE ON item EXECUTE FUNCTION count_update()";
+    INSERT INTO item SELECT tenant, number, id, 0 FROM bill, generate_series(1, 2) AS id";
 
 /// With a foreign key from the bill to its main item, each save needs a statement of its own.
 #[tokio::test]
@@ -73,11 +80,20 @@ async fn children_are_written_for_their_whole_id_also_with_a_key_to_one_of_them(
         fixture.run_sql(TABLES).await;
         fixture.run_sql(sql).await;
         let shop = Shop::start(&fixture.outbox);
-        let messages = [("blue", 1), ("blue", 2), ("green", 3)].map(|(tenant, number)| {
+        let deliver = |(tenant, number): (&str, i64)| {
             let tenant = tenant.to_owned();
-            message(&Corrected { tenant, number }, &number.to_string(), 1)
-        });
-        shop.together(&messages).await;
+            let event = Corrected { tenant, number };
+            shop.subscriber
+                .deliver(&message(&event, &number.to_string(), 1))
+        };
+        let first = deliver(("", 0));
+        shop.wait_at_gate().await;
+        let others = [("blue", 1), ("blue", 2), ("green", 3)].map(deliver);
+        shop.subscriber.wait_until_received().await;
+        shop.calls.gate.add_permits(1);
+        for answer in others.into_iter().chain([first]) {
+            assert_eq!(answer.await.unwrap(), DeliveryOutcome::Acknowledged);
+        }
         assert_eq!(shop.stop().await, (0, 0), "{sql}");
         let bills = "SELECT concat_ws(' ', tenant, bill_number, string_agg(id || '=' || cents, ' ' ORDER BY id))
             FROM item GROUP BY tenant, bill_number ORDER BY 1";
@@ -90,7 +106,8 @@ async fn children_are_written_for_their_whole_id_also_with_a_key_to_one_of_them(
             "green 3 2=23 3=30",
         ];
         assert_eq!(fixture.texts(bills).await, expected, "{sql}");
-        let counted = fixture.number("SELECT last_value FROM updates").await;
-        assert_eq!(counted, updates, "{sql}");
+        let statements =
+            "SELECT count(DISTINCT concat(xmin, '/', cmin)) FROM item WHERE id = 2 AND cents > 0";
+        assert_eq!(fixture.number(statements).await, updates, "{sql}");
     }
 }

@@ -1,6 +1,6 @@
 //! What reads or removes the past of a service: its first start, the operator's views, and retention.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::{Result, ensure};
 use outbox_console::{Access, Console};
@@ -27,21 +27,16 @@ async fn receipt(_: &ReceiptDue) -> Result<(), CallError> {
 pub(super) async fn run<DB: Database>(outbox: &Outbox<DB>, size: u64) -> Result<Figures> {
     add_accounts(outbox, size / EVENTS_PER_ACCOUNT, EVENTS_PER_ACCOUNT).await?;
     DB::script(outbox.pool(), DB::OLD_KEYS).await?;
-    let mut app = None;
-    let start = async {
-        app = Some(worker(outbox, "bench.receipt").await?);
-        Ok(())
-    };
-    let mut figures = vec![("the first start", each(1, start).await?)];
-    if let Some(app) = app {
-        // The pages of the console show the seventh one.
-        let dead = (size / EVENTS_PER_DEAD_LETTER).max(7);
-        raise(outbox, (0..dead).map(|_| ReceiptDue {})).await?;
-        let failed = until(dead, async || Ok(app.counts().consumers.dead));
-        figures.push(("a dead letter", each(dead, failed).await?));
-        figures.extend(views(outbox).await?);
-        app.shutdown().await?;
-    }
+    let begun = Instant::now();
+    let app = worker(outbox, "bench.receipt").await?;
+    let mut figures = vec![("the first start", begun.elapsed().as_secs_f64() * 1_000.0)];
+    // The pages of the console show the seventh one.
+    let dead = (size / EVENTS_PER_DEAD_LETTER).max(7);
+    raise(outbox, (0..dead).map(|_| ReceiptDue {})).await?;
+    let failed = until(dead, async || Ok(app.counts().consumers.dead));
+    figures.push(("a dead letter", each(dead, failed).await?));
+    figures.extend(views(outbox).await?);
+    app.shutdown().await?;
     let retention = Retention::for_age(Duration::ZERO).keep_keys_without_message_id();
     let cleaner = Cleaner::new(outbox.clone(), retention)?;
     let pass = async |keys| {

@@ -156,7 +156,7 @@ pub(super) async fn rate_limit<DB: Database>(outbox: &Outbox<DB>, size: u64) -> 
     let sent = || app.counts().consumers.handled;
     let turns = "SELECT count(*) FROM inbox_rate_turn AS turn JOIN outbox_parked_message AS parked ON parked.id = turn.parked_id";
     let placed = async || {
-        // The count reads all turns, so it waits for the last mail.
+        // Counting reads all turns, which would slow the worker. So it begins when all mails are parked, and has pauses.
         let is_near = app.counts().consumers.parked + sent() >= size;
         sleep(Duration::from_millis(size / 50)).await;
         Ok(if is_near {
